@@ -39,7 +39,7 @@ func (s Servers) Port() ask.Port {
 var (
 	opened   = &nodes.Event{Name: "opened", Noun: "breaker trip", Doc: "a circuit breaker opened, or opened again after its probes failed"}
 	open     = &nodes.Event{Name: "open", Noun: "period with an open breaker", Doc: "a circuit breaker was open or half-open"}
-	timedOut = &nodes.Event{Name: "timed-out", Unit: "time-outs", Frequent: true, Doc: "attempts timed out"}
+	timedOut = &nodes.Event{Name: "timed-out", Unit: "timeouts", Frequent: true, Doc: "attempts timed out"}
 	refused  = &nodes.Event{Name: "refused", Unit: "refused calls", Frequent: true, Doc: "a circuit breaker refused calls"}
 	fallback = &nodes.Event{Name: "fallback", Unit: "fallbacks", Frequent: true, Doc: "fallbacks replaced calls that had failed"}
 

@@ -162,7 +162,7 @@ func ExampleParseSelector() {
 	// random(2, store)
 	// minority
 	// A1+B1
-	// random(two): want a number of machines, as in random(2) or random(2, A)
+	// random(two): expected a number of machines, as in random(2) or random(2, A)
 }
 
 // What a scenario expects is a statement about a measure.

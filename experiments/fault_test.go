@@ -56,7 +56,7 @@ func drawText(t *rapid.T, p param.Param) string {
 	case "broken":
 		return "hangs"
 	case "hold", "silent":
-		return "false" // a cut that holds messages holds them all
+		return "false" // with `hold: true`, a partition holds all messages, so `loss` must be 100%
 	case "loss", "duplicate", "reorder", "corrupt", "share", "errors":
 		return fmt.Sprint(rapid.Float64Range(0.01, 1).Draw(t, p.Name))
 	case "fast":

@@ -92,11 +92,11 @@ func TestWrongFormulas(t *testing.T) {
 	for _, c := range []struct{ formula, at, message string }{
 		{"1 - faults.cutt.for / measure.to", "cutt", `there is no key "cutt"; did you mean "cut"?`},
 		{"1 - faults.cut.fro / measure.to", "fro", `there is no key "fro"; did you mean "for"?`},
-		{"1 + faults.cut.for-1s", "for-1s", `a minus needs blanks around it: for - 1s`},
+		{"1 + faults.cut.for-1s", "for-1s", `a minus needs spaces around it: for - 1s`},
 		{"1 + faults.cut / 1s", "faults.cut", `faults.cut is a map: say which part of it is meant`},
 		{"1 + faults.cut.partition", "faults.cut.partition", `is a list: say which part`},
 		{"1 + majoritty(3, 90%)", "majoritty", `there is no function "majoritty"; did you mean "majority"?`},
-		{"1 + systems.store.kind", "systems.store.kind", `"memory" is no number`},
+		{"1 + systems.store.kind", "systems.store.kind", `"memory" is not a number`},
 		{"1 + expected", "expected", `there is no key "expected"`},
 	} {
 		_, err := decode.File("a.yaml", []byte(complete("reference: [{measure: yield(left), formula: \""+c.formula+"\", tolerance: 0}]\n")), nil, toys())

@@ -66,7 +66,7 @@ func TestChancesOfFaults(t *testing.T) {
 func TestWrongTiesBetweenFaults(t *testing.T) {
 	for fault, want := range map[string]string{
 		"at: 1s, together: 2%": "each(db)", "at: 1s, stagger: 1s": "rolling(web)", "at: 1s, if: failing": `needs "follows"`,
-		"follows: nobody": "nobody", "follows: a": "cannot follow", "follows: a, at: 1s": `"wait"`,
+		"follows: nobody": "nobody", "follows: a": "cannot name", "follows: a, at: 1s": `"wait"`,
 	} {
 		_, err := decode.File("wrong.yaml", []byte(threeServers+"{a: {crash: web, "+fault+"}}"), nil, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -119,7 +119,7 @@ func TestWrongEvents(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"expect: ['P(los) = 0%']\n", `did you mean "loss"?`},
 		{"expect: ['P(loss, stor) = 0%']\n", `did you mean "store"?`},
-		{"expect: ['P(loss) = 2']\n", "cannot be more than the whole: write 2%"},
+		{"expect: ['P(loss) = 2']\n", "cannot be more than 100%: for a percentage, write 2%"},
 		{"expect: ['mtbf(lft) > 1s']\n", `did you mean "left"?`},
 		{"expect: ['mtbf(loss) > 3']\n", "write a duration such as 20h"},
 		{"expect: ['mtbf(left, loss) > 3s']\n", "but not both"},

@@ -75,10 +75,10 @@ func TestLargeFilesAreKept(t *testing.T) {
 		t.Fatalf("what was kept is something else: %v", err)
 	}
 	kept := string(document.Print(f.Tree))
-	if _, err := decode.File("b.yaml", []byte(kept+"    1.5ms \n"), nil, toys()); err == nil || !strings.Contains(err.Error(), "no place in a document") {
+	if _, err := decode.File("b.yaml", []byte(kept+"    1.5ms \n"), nil, toys()); err == nil || !strings.Contains(err.Error(), "not allowed in a document") {
 		t.Errorf("a blank at the end of a line: %v", err)
 	}
-	if _, err := decode.File("b.yaml", []byte(strings.Replace(kept, "files:", "fill:", 1)+strings.Repeat("    1ms\n", 1<<19)), nil, toys()); err == nil || !strings.Contains(err.Error(), "more than 4 MiB are too many") {
+	if _, err := decode.File("b.yaml", []byte(strings.Replace(kept, "files:", "fill:", 1)+strings.Repeat("    1ms\n", 1<<19)), nil, toys()); err == nil || !strings.Contains(err.Error(), "the limit is 4 MiB") {
 		t.Errorf("what is no file: %v", err)
 	}
 }
@@ -111,10 +111,10 @@ func TestWhatNoScenarioMayRead(t *testing.T) {
 		{"C:x.csv", "is not the path of a file in the scenario's folder"},
 		{`data\\rtt.csv`, "is not the path of a file in the scenario's folder"},
 		{"missing.csv", "does not exist in the scenario's folder"},
-		{"data", "is no plain file"},
-		{"pipe.csv", "is no plain file"},
+		{"data", "is not a regular file"},
+		{"pipe.csv", "is not a regular file"},
 		{"rubbish.csv", "rubbish.csv:"},
-		{"numbers.csv", "where a duration is meant"},
+		{"numbers.csv", "where a duration is expected"},
 	} {
 		text := strings.Replace(recorded, "data/rtt.csv", c.file, 1)
 		_, err := decode.FileIn(folder(), "a.yaml", []byte(text), nil, toys())
@@ -123,7 +123,7 @@ func TestWhatNoScenarioMayRead(t *testing.T) {
 		}
 	}
 	_, err := decode.File("stdin", []byte(recorded), nil, toys())
-	if err == nil || !strings.Contains(err.Error(), "this scenario has no folder of its own") {
+	if err == nil || !strings.Contains(err.Error(), "this scenario has no folder") {
 		t.Errorf("without a folder: %v", err)
 	}
 }

@@ -141,7 +141,7 @@ func TestPartitionOfNobody(t *testing.T) {
   way: {one-way: [store.leader, B], at: 5s, for: 1s}
 `).at("20s")
 	for _, p := range w.Episodes[1:] {
-		if p.Effect() != "found nobody to part" {
+		if p.Effect() != "found no machines to separate" {
 			t.Errorf("%s: %s, although nobody leads", p.Fault, p.Effect())
 		}
 	}
@@ -162,7 +162,7 @@ faults:
 	s := only(t, nobody, "load.left.users=5")
 	o := run(t, s)
 	for _, p := range o.Episodes[1:] {
-		if p.Effect() != "hit nobody" {
+		if p.Effect() != "affected no target" {
 			t.Errorf("%s: %s, although nobody leads", p.Fault, p.Effect())
 		}
 	}

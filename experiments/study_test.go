@@ -80,14 +80,14 @@ func TestStudiesThatAreTooLarge(t *testing.T) {
 		loads += fmt.Sprintf("  l%d: {like: left}\n", i)
 	}
 	for message, text := range map[string]string{
-		"more than 10000 points are too many": "study: {axes: {faults.cut.at: " + values(200) + ", faults.cut.for: " + values(51) + "}}",
-		"at most 16 MB in all": "lesson: |\n" + strings.Repeat("  A lesson that goes on and on.\n", 500) +
+		"the study has too many configurations: at most 10000": "study: {axes: {faults.cut.at: " + values(200) + ", faults.cut.for: " + values(51) + "}}",
+		"at most 16 MB in total": "lesson: |\n" + strings.Repeat("  A lesson that goes on and on.\n", 500) +
 			"study: {axes: {faults.cut.at: " + values(100) + ", faults.cut.for: " + values(90) + "}}",
 		"900 configurations with 2000 runs each make 1800000 runs: the limit is 1000000": "study: {replications: 2000, axes: {faults.cut.at: " +
 			values(10) + ", faults.cut.for: " + values(90) + "}}",
-		"301 series are too many: at most 200":                   "load:\n  left: {calls: store, open: 1/s}\n" + loads + "figures: [{y: yield}]",
-		"11 measures in one figure are too many: at most 10":     "figures: [{y: [yield" + strings.Repeat(", yield", 10) + "]}]",
-		"60000 parts are too many for a time line: at most 1000": "figures: [{y: yield, bucket: 1ms}]",
+		"301 series are too many: at most 200":                         "load:\n  left: {calls: store, open: 1/s}\n" + loads + "figures: [{y: yield}]",
+		"11 measures in one figure are too many: at most 10":           "figures: [{y: [yield" + strings.Repeat(", yield", 10) + "]}]",
+		"60000 time buckets are too many for a timeline: at most 1000": "figures: [{y: yield, bucket: 1ms}]",
 	} {
 		_, err := decode.File("large.yaml", []byte(complete(text+"\n")), nil, toys())
 		if err == nil || !strings.Contains(err.Error(), message) {

@@ -68,7 +68,7 @@ func TestSitesOfAMatrixAreHalfARoundTripApart(t *testing.T) {
 
 func TestAnUnknownRegionIsNamed(t *testing.T) {
 	for _, places := range [][]Place{{{"a", "mars"}, {"b", "eu"}}, {{"a", "eu"}, {"b", "mars"}}} {
-		golden.Panics(t, `"mars" is no region: there are ["eastus" "us" "westus"`, func() {
+		golden.Panics(t, `"mars" is not a region: there are ["eastus" "us" "westus"`, func() {
 			NewTopology().SetMatrix(CloudRegions(), Link{}, places...)
 		})
 	}

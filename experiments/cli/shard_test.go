@@ -162,7 +162,7 @@ func TestShardIsRefused(t *testing.T) {
 		"I from 1 to 2":               {"--shard", "0/2", "-o", out},
 		"such as 2/7":                 {"--shard", "2", "-o", out},
 		"-o DIR":                      {"--shard", "1/2"},
-		"cannot be kept":              {"--shard", "1/2", "-o", out, "--set", `lesson="` + strings.Repeat(`a\n`, 1_100_000) + `"`},
+		"cannot be stored":            {"--shard", "1/2", "-o", out, "--set", `lesson="` + strings.Repeat(`a\n`, 1_100_000) + `"`},
 		"give --junit to nines merge": {"--shard", "1/2", "-o", out, "--junit", out + ".xml"},
 	} {
 		if _, said := endsWith(t, cli.Misused, systems.Builtin(), append([]string{"sweep", "testdata/tiny.yaml"}, flags...)...); !strings.Contains(said, want) {

@@ -79,7 +79,7 @@ func TestFilesAreNotChargedToEachPoint(t *testing.T) {
 func TestCopyTooLargeIsRefusedBeforeTheRun(t *testing.T) {
 	tier.Middle(t)
 	_, err := decode.File("large.yaml", []byte(services(4500, deployedService, "chain")), nil, systems.Builtin())
-	if !strings.Contains(fmt.Sprint(err), "cannot be kept with its defaults written out") {
+	if !strings.Contains(fmt.Sprint(err), "cannot be stored with its defaults written out") {
 		t.Errorf("got %v", err)
 	}
 }

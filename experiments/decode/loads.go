@@ -63,7 +63,7 @@ func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
 		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site. A network partition then affects the clients only if it names the workload, or if they call a service behind DNS or on shared nodes"},
+		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if they call a service behind DNS or on shared nodes"},
 		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site; false: they fail over to any other machine"},
 		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
 		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},

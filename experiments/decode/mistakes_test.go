@@ -92,7 +92,7 @@ func TestAGuessGetsOneErrorThatHelps(t *testing.T) {
 		{"replicas: 3", "replicas: 3, machines: 3", `"replicas" and "machines" are two names for one key`},
 		{"mtbf: 30d", "mtbf: 30d, mttf: 9d", `"mtbf" and "mttf" are two names`},
 		{"replicas: 5", "replicas: 5, systems.web.machines: 4", "are two names"},
-		{"postgres, replicas", "hdfs, replicas", "how often the data is kept"},
+		{"postgres, replicas", "hdfs, replicas", "is the replication factor"},
 		{"postgres, replicas", "sharded, machines", `mean "shards"`},
 		{"service: 20ms", "latency: 20ms", `mean "service"`},
 		{"service: 20ms", "retries: 3", "belongs to a call"},
@@ -126,7 +126,7 @@ func TestAGuessGetsOneErrorThatHelps(t *testing.T) {
 		{"throughput(users), lin", "error_rate(users), lin", `mean "availability"`},
 		{"throughput(users), lin", "mttr(users), lin", `mean "rto"`},
 		{"availability(users) >=", "availabilty(users) >=", `mean "availability"`},
-		{"availability(users) >=", "availability(web) >=", `availability: there is no load "web"`},
+		{"availability(users) >=", "availability(web) >=", `availability: there is no workload "web"`},
 		{"availability(users) >=", "availability >=", "availability lacks an argument"},
 	} {
 		wantOneError(t, c[0], c[1], c[2])

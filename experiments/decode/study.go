@@ -251,6 +251,6 @@ func (d *decoder) size(f *experiments.File, s *draft) {
 		points, what = len(f.Points), "configurations"
 	}
 	if runs := replications * int64(points); runs > experiments.RunsMax {
-		d.Errorf(at, "%d %s with %d runs each make %d runs: at most %d", points, what, replications, runs, int64(experiments.RunsMax))
+		d.Errorf(at, "%d %s with %d runs each make %d runs: the limit is %d", points, what, replications, runs, int64(experiments.RunsMax))
 	}
 }

@@ -51,9 +51,9 @@ func TestSlipsAreNamed(t *testing.T) {
 		"links: {default: exponential（1ms）}":                     `"（" is a full-width`,
 		"links: {default: exponential(2s 5ms)}":                  "expected , or )",
 		"study:\n  replications: 1,000":                          "thousands without a comma",
-		"study: {replications: *limit}":                          `s.yaml:6:23: "5 min" is no whole number`,
+		"study: {replications: *limit}":                          `s.yaml:6:23: "5 min" is not a whole number`,
 		"defaults: &d {a: 1}":                                    "begins with x-",
-		"faults: {f: {crash: web, at: 1s, for: 1m 5s..2m 5s}}\n": "without blanks",
+		"faults: {f: {crash: web, at: 1s, for: 1m 5s..2m 5s}}\n": "without spaces",
 	} {
 		if _, err := besideTable("", more); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", more, err, want)
@@ -102,7 +102,7 @@ func TestOnlyClocksTakeNegativeTimes(t *testing.T) {
 	if offset, gap := s.Clocks.Offset.Mean(), s.Loads[0].Open.Gap.Mean(); offset != 5e6 || gap != 8e6 {
 		t.Errorf("the mean offset is %v, the mean gap %v", offset, gap)
 	}
-	if got := fmt.Sprint(f.Remarks); got != `[d.csv: left out as negative: 1 of 3 times (see line 3: "-1")]` {
+	if got := fmt.Sprint(f.Remarks); got != `[d.csv: ignored as negative: 1 of 3 times (see line 3: "-1")]` {
 		t.Error(got)
 	}
 }

@@ -109,7 +109,7 @@ func TestTasksAndRoutesOfManyMachines(t *testing.T) {
 func TestTasksAndRoutesRefuse(t *testing.T) {
 	for figure, want := range map[string]string{
 		"{kind: tasks, y: yield(users)}":           "toy:7:28: yield has no tasks to draw",
-		"{kind: routes, y: yield(users)}":          "toy:7:29: yield does not tell from where to where bytes went",
+		"{kind: routes, y: yield(users)}":          "toy:7:29: yield does not record the source and destination of bytes",
 		"{kind: routes, y: toy(jobs), x-label: a}": "toy:7:40: ",
 	} {
 		_, err := decode.File("toy", []byte(cluster(1, 3, "replications: 1", figure)), nil, withToy())

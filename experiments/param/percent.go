@@ -13,6 +13,7 @@ import (
 func PercentUpTo(into *int64, most int64) Value {
 	v := Percent(into)
 	share := v.read
+	v.dry = nil // it would reject more than 100%
 	v.Says = "share, 1% to " + strconv.FormatInt(most, 10) + "%"
 	v.read = func(r *Reader, n *document.Node, path string) {
 		number, signed := strings.CutSuffix(n.Text, "%")

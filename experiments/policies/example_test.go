@@ -15,7 +15,7 @@ func Example() {
 	read("{timeout: 300ms, budget: 10%}")
 	// Output:
 	// time-out 300ms, 3 attempts, a wait of up to 100ms after the first
-	// budget: a budget of retries, but there are none: say retry or hedge, too
+	// budget: a retry budget needs retries to limit: also set `retry` or `hedge`
 }
 
 func read(text string) {

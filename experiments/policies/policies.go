@@ -68,8 +68,8 @@ func (c *Policies) Params() []param.Param {
 				"timeout. The limits do not apply if the called process is only paused; default: as in Linux, without keep-alive"},
 		{Name: "query", Value: param.MaybeGroup(&c.query, "time"), Yields: true, Doc: "the execution time of this call at a store, spent before the store's protocol handles the operation; default: none"},
 		{Name: "fallback", Value: param.BoolOrFallback(&c.fallback, &c.backup),
-			Doc: "what to do if the call fails. `true`: respond without its result; this degraded response counts as a success. The " +
-				"name of a system: call that system once, at any site, within the rest of the deadline. The request goes to its " +
+			Doc: "true: if the call fails, respond without its result; this degraded response counts as a success. The " +
+				"name of a system: if the call fails, call that system once, at any site, within the rest of the deadline. The request goes to its " +
 				"endpoint of the same name, or else to its first endpoint, and its response is checked like any other. Also set " +
 				"`timeout`, or an unresponsive system leaves no time for the fallback"},
 		{Name: "read-level", Value: param.Text(&c.read.name), Doc: "consistency level of reads, if the store has levels; for a store with a primary, write a value of the " +

@@ -91,7 +91,7 @@ func TestWrongFilesAreRefused(t *testing.T) {
 			t.Errorf("%.60q: error %v\nwant %s", c.text, err, c.want)
 		}
 	}
-	for name, want := range map[string]string{".": "is a folder", os.DevNull: "is no plain file", "nowhere": "no such file"} {
+	for name, want := range map[string]string{".": "is a folder", os.DevNull: "is not a regular file", "nowhere": "no such file"} {
 		if _, err := recording.Open(name); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error %v, want %s", name, err, want)
 		}

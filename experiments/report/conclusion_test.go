@@ -79,9 +79,9 @@ func TestConclusionOfVariantsThatAgree(t *testing.T) {
 func TestWrongConclusions(t *testing.T) {
 	for text, want := range map[string]string{
 		"{up: yield(users)":    "conclusion.yaml:7:16: the brace is not closed",
-		"{yield(users)}":       "conclusion.yaml:7:16: say of which variant, as in {down: yield(users)}",
+		"{yield(users)}":       "conclusion.yaml:7:16: name the variant, as in {down: yield(users)}",
 		"{upp: yield(users)}":  `conclusion.yaml:7:16: there is no variant "upp"`,
-		"{up: yield(user)}":    `there is no load "user"`,
+		"{up: yield(user)}":    `there is no workload "user"`,
 		"so {up: yeld(users)}": `conclusion.yaml:7:24: there is no measure "yeld"`,
 	} {
 		_, err := decode.File("conclusion.yaml", []byte(concluded+`conclusion: "a `+text+"\"\n"), nil, systems.Builtin())

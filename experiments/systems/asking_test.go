@@ -304,12 +304,12 @@ measure: {to: 15s, report: ["yield(users, during outage)", linearizable(db), lin
 // What is wrong with a graph of calls is said once, in words that lead to what is right.
 func TestWrongCallsAreToldOnce(t *testing.T) {
 	for calls, want := range map[string]string{
-		"calls: {pay: {}}":                          "pay calls itself, pay → web → pay: such calls have no end",
-		"calls: {pay: {}}, errors: 1%, machines: 2": "pay calls itself, pay → web → pay",
+		"calls: {pay: {}}":                          "system \"pay\" calls itself (pay → web → pay): these calls would never end",
+		"calls: {pay: {}}, errors: 1%, machines: 2": "\"pay\" calls itself (pay → web → pay)",
 		"calls: [[pay]]":                            "such as {db: {}} or {db: {timeout: 300ms}}, found a list",
 		"calls: [{to: pay}]":                        "such as {db: {}} or {db: {timeout: 300ms}}, found a list",
-		"calls: {db: {do: charge}}":                 "db cannot be asked to charge, only to read or write",
-		"calls: {db: {do: publish}}":                "db cannot be asked to publish, only to read or write",
+		"calls: {db: {do: charge}}":                 "system \"db\" does not support the operation charge, only read or write",
+		"calls: {db: {do: publish}}":                "system \"db\" does not support the operation publish, only read or write",
 	} {
 		_, err := decode.File("web.yaml", []byte(strings.Replace(`
 systems:
@@ -365,7 +365,7 @@ func TestWrongSharesAreToldOnce(t *testing.T) {
 		"50%":                      "found a text",
 		"{reed: 100%}":             `did you mean "read"?`,
 		"{read: 200%}":             "200% is outside 0% to 100%",
-		"{read: 50%, write: 40%}":  "the shares come to 90%",
+		"{read: 50%, write: 40%}":  "the shares add up to 90%",
 		"{read: 50%, publish: 9%}": `there is no operation of db "publish"`,
 	} {
 		_, err := decode.File("db.yaml", []byte(`
@@ -448,8 +448,8 @@ measure: {to: 5s, report: [linearizable(db), linearizable(jobs)]}
 func TestWhoStaysAtASiteNeedsTheBalancerThere(t *testing.T) {
 	for load, want := range map[string]string{
 		"at: A, pinned: true, open: 10/s":       "",
-		"at: B, pinned: true, open: 10/s":       "web has no machine at B that the clients there may ask: its load balancer is at A",
-		"script: [{at: 1s, site: B, write: 7}]": "web has no machine at B that clients may ask: its load balancer is at A",
+		"at: B, pinned: true, open: 10/s":       "system \"web\" has no machine at site \"B\" that the clients there can call: its load balancer is at site \"A\"",
+		"script: [{at: 1s, site: B, write: 7}]": "system \"web\" has no machine at site \"B\" that clients can call: its load balancer is at site \"A\"",
 	} {
 		_, err := decode.File("web.yaml", []byte(`
 sites: {A: 1, B: 1}

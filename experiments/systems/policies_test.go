@@ -106,8 +106,8 @@ func TestAFallbackIsAnotherSystem(t *testing.T) {
 func TestWrongPoliciesAreNamed(t *testing.T) {
 	for setting, want := range map[string]string{
 		"load.users.fallback=spar":          `did you mean "spare"`,
-		"load.users.fallback=db":            "has just failed",
-		"systems.web.calls.db.fallback=web": "web calls itself",
+		"load.users.fallback=db":            "cannot be its own fallback",
+		"systems.web.calls.db.fallback=web": `"web" calls itself`,
 		"load.users.hedge={times: 2}":       `"after"`,
 		"load.users.hedge=200ms":            "the timeout ends an attempt before its hedge",
 		"load.users.timeout=1s":             "uses up the deadline",

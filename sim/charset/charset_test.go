@@ -30,7 +30,7 @@ func ExampleStream() {
 	// Output:
 	// мир,7
 	// мир,8
-	// "мир" seems to be written in two encodings, and both count; if that is wrong, save the file as UTF-8
+	// "мир" seems to be written in two encodings, and both spellings are matched; if that is wrong, save the file as UTF-8
 }
 
 func TestDecode(t *testing.T) {

@@ -53,7 +53,7 @@ func TestReadCSVSaysWhereItIsWrong(t *testing.T) {
 		"f.csv:3:1: wrong number of fields":                                          {"a,b\n1,2\n3,4,5\n", "a"},
 		"f.csv:1:1: none of 2 rows has a value":                                      {"a,b\n1,x\n3,y\n", "b"},
 		`f.csv:2:4: extraneous or missing "`:                                         {"a\n\"12\"3\n", ""},
-		"f.csv:2:1: 1e300 is out of range: a duration ends at ":                      {"a (s)\n1e300\n", ""},
+		"f.csv:2:1: 1e300 is out of range: the longest duration is ":                 {"a (s)\n1e300\n", ""},
 		"f.csv:1048577:1: more than 1048576 values":                                  {strings.Repeat("1\n", 1<<20+1), ""},
 	} {
 		_, err := ReadCSV(strings.NewReader(c.text), Table{File: "f.csv", Column: c.column})
@@ -87,7 +87,7 @@ func TestParseEmpirical(t *testing.T) {
 	}
 	numbers := Parser{Files: fstest.MapFS{"n.csv": {Data: []byte("1\n2\n3x\n")}, "m.csv": {Data: []byte("1\n2\n")}}}
 	for text, want := range map[string]string{
-		`empirical("m.csv")`:                `column 1: m.csv holds plain numbers where a duration is meant: name the unit`,
+		`empirical("m.csv")`:                `column 1: m.csv holds plain numbers where a duration is expected: name the unit`,
 		`empirical("n.csv")`:                `column 11: n.csv:3:1: "3x" is not a duration`,
 		`mixture(1: empirical("gone.csv"))`: `column 22: open gone.csv: file does not exist`,
 		`empirical("../m.csv")`:             `column 11: open ../m.csv: `,

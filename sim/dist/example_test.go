@@ -88,9 +88,9 @@ func ExampleDescriptions() {
 		fmt.Println("  for example", d.Example)
 	}
 	// Output:
-	// weibull(shape, scale) - Lifetimes, such as those of disks: P(X > x) = exp(-(x/scale)^shape).
+	// weibull(shape, scale) - Times to failure, such as those of disks: P(X > x) = exp(-(x/scale)^shape).
 	//   shape  number, from 0.001 to 1000: below 1, failures get rarer with age; above 1, more frequent; 1 is exponential
-	//   scale  duration or number, above 0: the age that 63 % do not reach
+	//   scale  duration or number, above 0: the age by which 63 % have failed
 	//   for example weibull(1.12, 461386h)
 }
 

@@ -88,11 +88,11 @@ func TestFailuresBesideTheLatencies(t *testing.T) {
 	}
 	wrk, hey, vegeta := report("wrk.txt"), report("hey.txt"), report("vegeta.txt")
 	for _, c := range []struct{ report, added, want string }{
-		{wrk, "  Socket errors: connect 0, read 0, write 0, timeout 960", "leave out 960 time-outs"},
+		{wrk, "  Socket errors: connect 0, read 0, write 0, timeout 960", "leave out 960 timeouts"},
 		{wrk, "  Socket errors: connect 1, read 20, write 300, timeout 0", "leave out 321 requests"},
 		{wrk, "  Non-2xx or 3xx responses: 12", "include 12 failed requests"},
 		{wrk, "    1xx - 0, 2xx - 900, 3xx - 0, 4xx - 1, 5xx - 20\n    others - 300", "include 321 failed requests"},
-		{wrk2, "  Socket errors: connect 0, read 0, write 0, timeout 1", "counts 1 time-out;"},
+		{wrk2, "  Socket errors: connect 0, read 0, write 0, timeout 1", "counts 1 timeout;"},
 		{hey, "Error distribution:\n  [500]\tGet \"/\": context deadline exceeded\n  [2]\tEOF", "leave out 502 requests"},
 		{hey, "  [503]\t7 responses", "include 7 failed requests"},
 		{hey, "Error distribution:\n  [50] aborted due to deadline", ""},

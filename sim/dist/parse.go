@@ -245,7 +245,7 @@ func resolve(n *node, want Dimension) (Distribution, error) {
 		return nil, faultf(n.offset, "drive(model) yields a duration where a plain number is expected")
 	case n.loaded != nil:
 		if d := DimensionOf(n.loaded); want != Either && d != want {
-			return nil, faultf(n.offset, `%s holds %ss where %s is meant: name the unit of its numbers, as in %s`,
+			return nil, faultf(n.offset, `%s holds %ss where %s is expected: name the unit of its numbers, as in %s`,
 				n.arguments[0].text, strings.TrimPrefix(d.String(), "a "), want, empiricalDescription.Example)
 		}
 		return n.loaded, nil

@@ -94,7 +94,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"zipf(1e13, 1)":                           "column 6: n must be from 1 to 1099511627776, not 10000000000000",
 		"exponential(0s)":                         "column 13: mean must be above 0, not 0s",
 		"exponential(10mss)":                      `column 13: "10mss" is not a duration: "mss" is not a unit: use ns, us, ms, s, m, h, d (24 h) or y (365 d)`,
-		"exponential(300y)":                       "column 13: \"300y\" is not a duration: no duration reaches beyond 292 years",
+		"exponential(300y)":                       "column 13: \"300y\" is not a duration: the longest possible duration is 292 years",
 		"exponential(1e99)":                       "column 13: 1e99 is out of range",
 		"exponential(1e999)":                      "column 13: 1e999 is out of range",
 		"exponential(1.2.3)":                      `column 13: "1.2.3" is not a number`,
@@ -112,14 +112,14 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"mixture(1ms: 3)":                         `column 9: "1ms" is not a weight`,
 		"mixture(uniform(3): 3)":                  `column 9: "uniform" is not a weight`,
 		"mixture(1: 3, 1: 5ms)":                   "column 12: 3 has no unit: write 3s or 3ms",
-		"mixture(1: 3ms, 1: zipf(3,1))":           "column 20: zipf(n, s) yields a plain number where a duration is meant",
-		`mixture(1: "a")`:                         `column 12: "a" is text where a distribution is meant`,
-		`empirical("latency.csv")`:                `column 11: "latency.csv" cannot be read: no files are at hand here`,
+		"mixture(1: 3ms, 1: zipf(3,1))":           "column 20: zipf(n, s) yields a plain number where a duration is expected",
+		`mixture(1: "a")`:                         `column 12: "a" is text where a distribution is expected`,
+		`empirical("latency.csv")`:                `column 11: "latency.csv" cannot be read: files are not available here`,
 		"empirical(latency.csv)":                  "column 18: empirical takes texts in quotes",
 		"empirical(3)":                            `column 11: write empirical("file.csv"`,
 		"empirical()":                             `column 1: write empirical("file.csv"`,
 		`empirical("latency.csv)`:                 "column 11: the quotes are not closed",
-		strings.Repeat("mixture(1: ", 10) + "3":   "column 100: mixtures go at most 8 deep",
+		strings.Repeat("mixture(1: ", 10) + "3":   "column 100: mixtures can be nested at most 8 deep",
 		strings.Repeat("(", 5000):                 "column 1: a distribution has at most 4096 bytes, not 5000",
 		"mixture(" + strings.Repeat("1: 3, ", 65): "column 1: mixture has more than 64 parameters",
 	} {
@@ -135,7 +135,7 @@ func TestParseDurationSaysThatTheUnitIsMissing(t *testing.T) {
 	for text, want := range map[string]string{
 		"5":              "column 1: 5 has no unit: write 5s or 5ms",
 		"exponential(5)": "column 13: 5 has no unit: write 5s or 5ms",
-		"uniform(5)":     "column 1: uniform(n) yields a plain number where a duration is meant",
+		"uniform(5)":     "column 1: uniform(n) yields a plain number where a duration is expected",
 	} {
 		if _, err := ParseDuration(text); err == nil || err.Error() != want {
 			t.Errorf("ParseDuration(%q): %v, want %s", text, err, want)
@@ -158,7 +158,7 @@ func TestConstructorsPanic(t *testing.T) {
 		"a mixture has 1 to 64 parts, not 0":       func() { Mixture() },
 		"weight must be above 0, not -1":           func() { Mixture(Part{-1, Constant(1.0)}) },
 		"but the parts before it yield a duration": func() { Mixture(Part{1, Constant(time.Second)}, Part{1, Constant(1.0)}) },
-		"mixtures go at most 8 deep": func() {
+		"mixtures can be nested at most 8 deep": func() {
 			d := Constant(1.0)
 			for range 9 {
 				d = Mixture(Part{1, d})

@@ -53,8 +53,8 @@ func TestFilesOfOthers(t *testing.T) {
 		`empirical("plain.csv", parsecs)`:                  `"parsecs" is not a unit of time`,
 		`empirical("plain.csv", ms, s)`:                    "write empirical(",
 		`lifetimes("hey.csv", "DNS", s)`:                   "write lifetimes(",
-		`lifetimes("hey.csv", "DNS", s, "status-code")`:    `"200" does not tell whether it has failed`,
-		`lifetimes("hey.csv", "DNS", "status-code")`:       `"200" does not tell whether it has failed`,
+		`lifetimes("hey.csv", "DNS", s, "status-code")`:    `"200" does not say whether the disk has failed`,
+		`lifetimes("hey.csv", "DNS", "status-code")`:       `"200" does not say whether the disk has failed`,
 		`lifetimes("ping.csv", "latency_ms", ms, "alive")`: `there is no column "alive"`,
 
 		`empirical("hey.csv", "DNS", s, where("status-code", 500))`: `selects none of 2 rows; the last one has "429"`,

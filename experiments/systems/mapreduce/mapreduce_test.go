@@ -144,7 +144,7 @@ func TestWrongInput(t *testing.T) {
 		{"a", "systems.fs.text=../book.txt", "is not the path of a file in the scenario's folder"},
 		{strings.Repeat("a", 4<<20+1), "", "has 4.1 MiB, and a text may have 4 MiB"},
 		{"", "", `"book.txt" is empty`},
-		{"PK\x03\x04\x14\x00\x00\x00", "", "is no plain text"},
+		{"PK\x03\x04\x14\x00\x00\x00", "", "is not plain text"},
 		{strings.Repeat("a", 50_000), "", "the text would have more than 10,000 blocks"},
 		{"a", "systems.fs.fidelity=counters", "a text needs real bytes"},
 		{"a", "systems.jobs.reduces=0", "the job word-count needs a reduce"},

@@ -207,7 +207,7 @@ measure: {to: 1s}`
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(strings.Join(kept.Remarks, ""), "no operation that only reads") == right {
+		if strings.Contains(strings.Join(kept.Remarks, ""), "no read-only operation") == right {
 			t.Errorf("%s: %q", setting, kept.Remarks)
 		}
 	}

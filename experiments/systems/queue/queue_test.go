@@ -90,7 +90,7 @@ func TestWrongParameters(t *testing.T) {
 		"systems={jobs: {calls: {more: {}}}, more: {kind: service}}": "use a queue for each",
 		"systems.jobs.calls.workers.fallback=true":                   "nobody has handled",
 		"systems.jobs.poison=101%":                                   "poison",
-		"systems.jobs.calls.workers.do=eat":                          "workers cannot be asked to eat",
+		"systems.jobs.calls.workers.do=eat":                          "system \"workers\" does not support the operation eat",
 		"systems.jobs.calls.workers.budget=10%":                      "say retry",
 		"load.users.asks={read: 100%}":                               "known here: publish",
 	} {

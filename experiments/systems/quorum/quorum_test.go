@@ -194,7 +194,7 @@ func TestWrongLevels(t *testing.T) {
 		{"x:5:53: expected any, one, quorum", "store: {}", "store: {write-level: most}"},
 		{"x:6:77: expected any, one", "write: 0", "write: 0, level: 3"},
 		{"x:6:40: store is a register", "deadline: 5s", "read-level: one", "quorum", "register"},
-		{"x:6:40: web passes operations on to no store", "deadline: 5s", "read-level: one", "store: {}", ""},
+		{"x:6:40: system \"web\" forwards operations to no store", "deadline: 5s", "read-level: one", "store: {}", ""},
 	} {
 		text := strings.NewReplacer(append(c[1:], "delete", "read")...).Replace(tiers)
 		if _, err := decode.File("x", []byte(text), nil, registry()); err == nil || !strings.Contains(err.Error(), c[0]) {

@@ -44,7 +44,7 @@ func TestMeasuresOfArrays(t *testing.T) {
 // Measures of an array are refused where there is none, or nothing to see.
 func TestMeasuresOfArraysAreRefused(t *testing.T) {
 	for measure, want := range map[string]string{
-		"capacity(store)":      "only a raid has it",
+		"capacity(store)":      "only a raid has this measure",
 		"ios(years, writes)":   "has no bytes",
 		"iops(idle)":           "no load calls idle",
 		"intact(years)":        "has no bytes",

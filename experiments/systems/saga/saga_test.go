@@ -162,13 +162,13 @@ func TestStory(t *testing.T) {
 func TestWrongScenarios(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
 		{"steps: {stock:", "steps: {stok:", `test.yaml:9:13: there is no system "stok"`},
-		{"do: charge", "do: pay", "test.yaml:9:60: pay cannot be asked to pay, only to reserve, release"},
-		{"undo: refund", "undo: repay", "test.yaml:9:74: pay cannot be asked to repay"},
+		{"do: charge", "do: pay", "test.yaml:9:60: system \"pay\" does not support the operation pay, only reserve, release"},
+		{"undo: refund", "undo: repay", "test.yaml:9:74: system \"pay\" does not support the operation repay"},
 		{"undo: refund", "undo: {to: bank, do: refund}", `test.yaml:9:79: there is no system "bank"`},
 		{"undo: refund", "undo: charge", "charge takes another unit"},
 		{"do: charge", "do: refund", "it belongs in undo"},
-		{"events: {timeout: 1s}", "events: {do: send}", "test.yaml:10:28: events cannot be asked to send"},
-		{"steps: {stock:", "steps: {orders: {}, stock:", "orders calls itself"},
+		{"events: {timeout: 1s}", "events: {do: send}", "test.yaml:10:28: system \"events\" does not support the operation send"},
+		{"steps: {stock:", "steps: {orders: {}, stock:", `"orders" calls itself`},
 		{"relay: 0s", "protocol: two-phase", "needs no undo"},
 		{"relay: 0s", "machines: 65", "at most 64"},
 		{"relay: 0s", "backoff: 2s", "longer than backoff-max"},

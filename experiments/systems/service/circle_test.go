@@ -53,16 +53,16 @@ func TestThreadsDeadlockOnACircle(t *testing.T) {
 
 func TestEndlessCallsShowTheirCircle(t *testing.T) {
 	for _, c := range []struct{ old, wrong, want string }{
-		{"do: inner", "do: outer", ":5:60: b calls itself, b → a.outer → b: such calls have no end"},
+		{"do: inner", "do: outer", ":5:60: system \"b\" calls itself (b → a.outer → b): these calls would never end"},
 		{"do: inner", "", "b → a.outer → b"},
 		{"do: inner", "do: outer, chance: 1%, wait: false", "b → a.outer → b"},
 		{"do: inner", "do: iner", "\"a\" has no endpoint \"iner\""},
-		{"{a: {do: inner}}}", "{q: {do: publish}}}\n  q: {kind: queue, calls: {c: {}}}\n  c: {kind: service, endpoints: {outer: {calls: {a: {}}}}}", "c.outer → a.outer → b → q → c.outer: no call may lead back"},
+		{"{a: {do: inner}}}", "{q: {do: publish}}}\n  q: {kind: queue, calls: {c: {}}}\n  c: {kind: service, endpoints: {outer: {calls: {a: {}}}}}", "c.outer → a.outer → b → q → c.outer): a call must not lead back"},
 		{"{do: inner}", "{do: inner}, nobody: {}", "nobody"},
 		{"cores: 4", "calls: {b: {}}", "b → a.inner → b"},
-		{"{b: {}}", "{b: {fallback: a}}", ":4:99: a calls itself, a.outer → a.outer"},
-		{"  a: {", "  q: {kind: queue, calls: {a: {}}}\n  a: {calls: {q: {}}, ", "a.inner → q → a.inner: such calls have no end; a request that names no endpoint of a gets the first"},
-		{"{b: {}}}}}", "{s: {}}}}}\n  s: {kind: saga, steps: {b: {}}}", "s → b → a → s: a system of kind saga cannot be on a circle"},
+		{"{b: {}}", "{b: {fallback: a}}", ":4:99: system \"a\" calls itself (a.outer → a.outer)"},
+		{"  a: {", "  q: {kind: queue, calls: {a: {}}}\n  a: {calls: {q: {}}, ", "a.inner → q → a.inner: these calls would never end; a request that names no endpoint of \"a\" goes to its first endpoint"},
+		{"{b: {}}}}}", "{s: {}}}}}\n  s: {kind: saga, steps: {b: {}}}", "s → b → a → s): a system of kind saga cannot be part of a call cycle"},
 	} {
 		_, err := decode.File("wrong.yaml", []byte(strings.Replace(circle, c.old, c.wrong, 1)), nil, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Count(err.Error(), "calls itself") > 1 {

@@ -98,13 +98,13 @@ func TestWrongEndpointsAreRefused(t *testing.T) {
 		{"page: {}", "page: {calls: {z: {}}}", "\"z\" has several endpoints: choose \"quick\" or \"slow\""},
 		{"page: {}", "page: {calls: {z: {do: read}}}", "\"z\" has no endpoint \"read\""},
 		{"page: {}", "page: {calls: {x: {with: y}, y: {}}}", "\"y\" is not the call above \"x\""},
-		{"page: {}", "page: {calls: {web: {do: page}}}", "web calls itself"},
+		{"page: {}", "page: {calls: {web: {do: page}}}", `"web" calls itself`},
 		{"page: {}", "page: {calls: {n: {to: nobody}}}", "nobody"},
-		{"  x: {kind: service,", "  db: {kind: primary}\n  u: {kind: service, calls: {db: {times: 99}}}\n  x: {kind: service, calls: {u: {times: 99}},", "too many ways"},
-		{"page: {}", "page: {do: publish}", "cannot be asked to publish"},
+		{"  x: {kind: service,", "  db: {kind: primary}\n  u: {kind: service, calls: {db: {times: 99}}}\n  x: {kind: service, calls: {u: {times: 99}},", "too many call paths"},
+		{"page: {}", "page: {do: publish}", "does not support the operation publish"},
 		{"page: {}", "page: {}, p99: {}", "another meaning"},
-		{"{to: 5s}", `{to: 5s, report: ["yield(users, slow)"]}`, "has no endpoint slow"},
-		{"{to: 5s}", `{to: 5s, report: ["wait(x, page)"]}`, "x has no endpoint page"},
+		{"{to: 5s}", `{to: 5s, report: ["yield(users, slow)"]}`, `has no endpoint "slow"`},
+		{"{to: 5s}", `{to: 5s, report: ["wait(x, page)"]}`, `"x" has no endpoint "page"`},
 	} {
 		_, err := decode.File("wrong.yaml", []byte(strings.Replace(timed, c.old, c.wrong, 1)), nil, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), c.want) {

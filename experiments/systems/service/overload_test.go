@@ -140,7 +140,7 @@ func TestContradictionsOfOverloadHaveAPosition(t *testing.T) {
 		{"adaptive-limit: {least: 30, most: 20}", "", "at least 30 and at most 20"},
 		{"adaptive-limit: {initial: 30, most: 20}", "", "begins at 30"},
 		{"shed-at: {low: 80%, normal: 60%}", "", "before low-priority requests"},
-		{"", "calls: web, slow: 30s", "hang up after 1s"},
+		{"", "calls: web, slow: 30s", "time out after 1s"},
 		{"", "calls: db, slow: 1ms", "only a service waits"},
 	} {
 		line := "wrong:2:"

@@ -154,7 +154,7 @@ func TestWrongConnections(t *testing.T) {
 	for setting, want := range map[string]string{
 		"systems.web.pools.bd=3":                               "does not call \"bd\"",
 		"systems.web={pools: {db: 3}, calls: {db: {pool: 4}}}": "share one pool",
-		"load.users.query=1ms":                                 "no store",
+		"load.users.query=1ms":                                 "not a store",
 		"systems.web.connections.active=2":                     "runs no queries",
 		"systems.web.calls.db.retry.on=[]":                     "empty",
 		"faults.x={errors: db, at: 1s}":                        "only services",

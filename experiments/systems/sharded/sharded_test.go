@@ -130,7 +130,7 @@ func TestWrongScenarios(t *testing.T) {
 		"systems.db.coordinators=0":                       "need a coordinator",
 		"systems.db.shards=0":                             "has no machine",
 		"systems.db.initial=5":                            "expected a map",
-		"systems.db.initial={xy: 5}":                      `"xy" is no key`,
+		"systems.db.initial={xy: 5}":                      `"xy" is not a key`,
 		"load.users.keys=uniform(1000000)":                "an audit would read 1000000 accounts",
 		"load.users.keys=exponential(5)":                  "have no end",
 		"faults.f={crash: db.shard4, at: 1s}":             "db.shard4",

@@ -67,7 +67,7 @@ func sumOfCounts(counts ...string) (sum int64) {
 // noticeFailures warns that the latencies of a report are not those of all requests, or not only of the successes.
 func (t *reader) noticeFailures() {
 	f := t.report.failures
-	timeouts := words.Count(f.timeouts, "time-out")
+	timeouts := words.Count(f.timeouts, "timeout")
 	switch {
 	case f.timeouts == 0:
 	case t.report.isWrk2: // it keeps late answers, and counts a waiting connection again at each check

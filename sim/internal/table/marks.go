@@ -63,7 +63,7 @@ func (t *reader) assumeMark() error {
 	case separator == ';' && !m.whole:
 		mark = ","
 	default:
-		return t.errorf(r.at, `%q is ambiguous, because the mark may part thousands or decimals: %s if it is %s, or %s if it is %s`,
+		return t.errorf(r.at, `%q is ambiguous, because the mark may separate thousands or decimals: %s if it is %s, or %s if it is %s`,
 			r.cell, t.addDecimal("."), r.number.point, t.decimalOption(","), r.number.comma)
 	}
 	m.told = true

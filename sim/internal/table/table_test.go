@@ -26,8 +26,8 @@ func Example() {
 	// Output:
 	// 12.5
 	// 1200
-	// left out above the heading: line 1: "Messung vom Mai;"
-	// left out as a total or footer: line 5: "Summe;1.212,5" <nil>
+	// ignored above the heading: line 1: "Messung vom Mai;"
+	// ignored as a total or footer: line 5: "Summe;1.212,5" <nil>
 }
 
 // read returns milliseconds, or hours with a ! for a failure.
@@ -81,8 +81,8 @@ var cases = []struct {
 	{"empty cells between tabs", "a\tb\trtt\n\t\t7\n", rtt, "7", ""},
 	{"comma in a heading", "rtt, ms;n\n7,5;1\n", rtt, "7.5", ""},
 	{"semicolons in a cell", "tags;more,rtt\na;b;c,7\n", rtt, "7", ""},
-	{"blanks", "n rtt\n1 7\n", rtt, "7", "blanks are taken"},
-	{"aligned", "Report\n  n   rtt \n  1   7,5\n 10    80  \n", rtt, "7.5 80", "blanks are taken"},
+	{"blanks", "n rtt\n1 7\n", rtt, "7", "spaces are assumed"},
+	{"aligned", "Report\n  n   rtt \n  1   7,5\n 10    80  \n", rtt, "7.5 80", "spaces are assumed"},
 	{"blanks in cells", "rtt avg\n7 s\n", rtt, "", "use commas or tabs"},
 	{"gap between blanks", "n rtt size\n" + strings.Repeat("1 7 9\n", 30) + "2   9\n", rtt, "", "lacks a cell"},
 	{"some separators at the end", "n,rtt\n1,7,,\n2,8\x1a", rtt, "7 8", ""},
@@ -168,7 +168,7 @@ var cases = []struct {
 	{"one declared column", "10,5\n30\n", Query{Column: "column 1", Unit: "ms", Decimal: ","}, "10.5 30", ""},
 	{"two declared columns", "1,\"10,5\"\n2,30\n", Query{Column: "column 2", Unit: "ms", Decimal: ","}, "10.5 30", ""},
 	{"one column or two", "10,5\n30,5\n", ms("column 1"), "10 30", "is read as two columns"},
-	{"a date is no number", "n;rtt\n1;01.05.2024\n", rtt, "", "not a number"},
+	{"a date is not a number", "n;rtt\n1;01.05.2024\n", rtt, "", "not a number"},
 
 	{"totals", "n,rtt\n1,7\n2,9\nMax,9\nTotal:,16\n", rtt, "7 9", `total or footer: line 4: "Max,9" and 1 more`},
 	{"average", "site,rtt\na,7\nb,9\nAverage,8\n", rtt, "7 9", "total or footer"},
@@ -206,20 +206,20 @@ var cases = []struct {
 	{"vegeta, by name", vegeta, rtt, "", "by its number"},
 
 	{"failures", "hours;failure\n1;1.0\n2;0,0\n4;WAHR\n8;否\n9;Yes\n", lives, "1! 2 4! 8 9!", ""},
-	{"half a failure", "hours,failure\n1,0.5\n", lives, "", `"0.5" does not tell`},
+	{"half a failure", "hours,failure\n1,0.5\n", lives, "", `"0.5" does not say`},
 	{"negative life", "hours,failure\n-1,1\n", lives, "", `:2:1: a lifetime of "-1"`},
 	{"total of failures", daily + "1,A,1,5\n1,B,1,7\nTotal,,2,12\n", lives, "5! 7!", "total"},
-	{"daily", daily + "1,A,0,24\n1,B,0,70\n2,A,1,48\n2,B,0,94\n", lives, "48! 94", "4 rows are about 2 disks"},
+	{"daily", daily + "1,A,0,24\n1,B,0,70\n2,A,1,48\n2,B,0,94\n", lives, "48! 94", "4 rows describe 2 disks"},
 	{"newest first", daily + "3,A,0,72\n2,A,1,48\n2,B,0,94\n1,A,0,24\n1,B,0,70\n", lives, "48! 94", "2 disks"},
 	{"dead disks report nothing", daily + "1,A,0,24\n2,A,1,\n2,B,1,\n", lives, "24!", "1 disk failed in a row without an age"},
 	{"dead disks report 0", daily + "1,A,0,24\n2,A,1,0\n", lives, "24!", "1 disk failed in a row without an age"},
 	{"failed twice", daily + "1,A,1,24\n2,A,1,48\n", lives, "24!", "further failures are in line 3"},
 	{"no serial numbers", daily + "1,,0,24\n1,A,0,5\n1,n/a,1,7\n1,n/a,0,9\n", lives, "24 5 7! 9", ""},
 	{"models", "hdd_sn,model,failure,hours\nA,X  1,0,24\nA,x 1,0,48\nA,,1,\nA,Y,0,5\n", lives, "48! 5", `another disk, in line 5: "A"`},
-	{"maker before the model", "S.N.,model,failure,hours\nA,WDC  X1,0,24\nA,X1,1,48\n", lives, "48!", "about 1 disk"},
-	{"serial number in German", "Serien-Nr.;failure;hours\nA;0;24\nA;1;48\n", lives, "48!", "about 1 disk"},
+	{"maker before the model", "S.N.,model,failure,hours\nA,WDC  X1,0,24\nA,X1,1,48\n", lives, "48!", "describe 1 disk"},
+	{"serial number in German", "Serien-Nr.;failure;hours\nA;0;24\nA;1;48\n", lives, "48!", "describe 1 disk"},
 	{"name of a series", "Serienname;failure;hours\nA;0;24\nA;1;48\n", lives, "24 48!", ""},
-	{"serial number in Chinese", "硬盘序列号,failure,hours\nA,0,24\nA,1,48\n", lives, "48!", "about 1 disk"},
+	{"serial number in Chinese", "硬盘序列号,failure,hours\nA,0,24\nA,1,48\n", lives, "48!", "describe 1 disk"},
 	{"names of drives", "drive_name,failure,hours\nA,0,24\nA,1,48\n", lives, "24 48!", "call the column serial_number"},
 	{"days of something", "date,thing,failure,hours\n1,A,0,24\n2,A,1,48\n", lives, "24 48!", "a row for each disk and date"},
 	{"hosts", "host,failure,hours\na,0,24\na,1,48\n", lives, "24 48!", "call the column serial_number"},

@@ -132,12 +132,12 @@ func TestOtherChangesAreRefused(t *testing.T) {
 func TestWhatCannotBeRunIsInvalid(t *testing.T) {
 	f := teachers(t, shop, registry)
 	for _, c := range [][2]string{
-		{"", "nothing but blanks"},
+		{"", "the file is empty"},
 		{"[1, 2]", "no scenario"},
 		{"\x00\x1b[2J\xff", ""},
 		{strings.Repeat("# more\n", 600_000), "4 MiB"},
 		{edited(t, "machines: {b: 1}", "machines: {z: 1}"), "line 5: "},
-		{edited(t, "service: *quick,", `service: 'empirical("other.csv")',`), "is not at hand"},
+		{edited(t, "service: *quick,", `service: 'empirical("other.csv")',`), "this scenario has no folder"},
 	} {
 		g := judge(f, c[0])
 		if all := strings.Join(g.Reasons, ""); g.Status != grade.Invalid || !strings.Contains(all, c[1]) || all != document.Printable(all) {

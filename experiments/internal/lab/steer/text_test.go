@@ -113,7 +113,7 @@ var cases = []struct {
 	{name: "not cut", text: three, actions: actions{link("cut", "A", "B"), link("heal", "A", "C")}, want: "error: this link is not cut"},
 	{name: "late", text: strings.Replace(three, "20s", "1s", 1), actions: actions{asks("read", "A")}, want: "error: it is too late: the measurement ends at 1s"},
 	{name: "second of many", text: three + "faults: {x: {crash: A, at: 0s, for: 0.5s, every: 0.9s}}", actions: actions{on("restart", "A1")}, want: "error: the fault x has struck several times"},
-	{name: "no reads", text: strings.Replace(three, "register, protocol: abd, quorum-timeout: 500ms", "queue", 1), actions: actions{asks("read", "")}, want: "error: store cannot be asked to read"},
+	{name: "no reads", text: strings.Replace(three, "register, protocol: abd, quorum-timeout: 500ms", "queue", 1), actions: actions{asks("read", "")}, want: "error: system \"store\" does not support the operation read"},
 	{name: "bad value", text: three, actions: actions{set("load.users.open", "fast")}, want: "error: the scenario does not allow this"},
 	{name: "bad path", text: three, actions: actions{set("measure.to.x", "1")}, want: "error: measure.to.x cannot be set"},
 }

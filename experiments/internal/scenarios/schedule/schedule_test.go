@@ -31,9 +31,9 @@ func TestFormatIsReadBack(t *testing.T) {
 
 func TestWrongSchedules(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                       "want 1 to 1000 steps",
-		"r1(x) r(x) c1":          "step 2, r(x): it needs the number",
-		"r1(x) c1 r1(y)":         "step 3, r1(y): its transaction has ended",
+		"":                       "expected 1 to 1000 steps",
+		"r1(x) r(x) c1":          "step 2, r(x): the step needs a transaction number",
+		"r1(x) c1 r1(y)":         "step 3, r1(y): its transaction has already ended",
 		"r1(x) r2(x) c1":         "transaction 2 never ends",
 		"r1[x] c1":               "a step looks like",
 		"r1(x c1":                "step 1, r1(x: a step looks like",
@@ -41,12 +41,12 @@ func TestWrongSchedules(t *testing.T) {
 		"q1(x) c1":               "a step is r",
 		"n1 c1":                  "no predicates",
 		"r1(x=1) c1":             "only a write has a value",
-		"r1(x) c1(x)":            "has no key",
-		"r1(stock) c1":           `"stock" is no key`,
+		"r1(x) c1(x)":            "takes no key",
+		"r1(stock) c1":           `"stock" is not a key`,
 		"w1(x=y+1) c1":           "a change of the same key",
 		"w1(x=1.5) c1":           "a whole number",
 		"w1(x=read+1) c1":        "has not read that key",
-		"r1(x)@1s c1":            "given by its place",
+		"r1(x)@1s c1":            "cannot set its own time",
 		"w1(x=1e99999999999) c1": "a whole number",
 	} {
 		if _, err := schedule.Parse(text, time.Second); err == nil || !strings.Contains(err.Error(), want) {

@@ -15,7 +15,7 @@ func TestWarningsOfKeysSetInVain(t *testing.T) {
 	const (
 		text  = "sites: {A: 1}\nsystems: {store: {kind: echo}}\nload: {users: {calls: store, open: 1/s}}\nmeasure: {to: 1s}\n"
 		vain  = "systems.store.gap: it has no effect, because twice is false"
-		other = "systems.store.gap of variant b: it has no effect, because twice is false"
+		other = "systems.store.gap of variant \"b\": it has no effect, because twice is false"
 	)
 	for _, c := range []struct{ settings, want string }{
 		{"systems.store.gap=20ms", vain},
