@@ -24,6 +24,7 @@ func timeToYield() *experiments.Measure {
 			{Name: "when", Type: experiments.ArgWhen, Doc: "after a fault or a surge; if it repeats, after its last occurrence"}},
 		Clause:  "the PERCENTILE time WHEN until LEVEL of KIND from LOAD succeeded again was VALUE",
 		Label:   "PERCENTILE time WHEN until LEVEL of KIND from LOAD succeed",
+		Title:   "PERCENTILE time until LEVEL of KIND succeed",
 		Example: "time-to-yield(left, 90%, after cut)",
 		Doc: "The time from the end of a fault or surge until availability (`yield`) recovers. The value is the mean over all runs, or a percentile. " +
 			"Availability is measured in steps of length `step`, and has recovered at the first of three consecutive steps that reach `level`. A request belongs to the step in which it was sent; steps without requests are skipped. " +

@@ -13,6 +13,7 @@ func fulfilment() *experiments.Measure {
 		Evaluate: fulfilled, Gather: gatherFates, Follow: judge.NewWork,
 		Clause:  "VALUE of KIND from LOAD were completed (including asynchronous work) WHEN",
 		Label:   "completed KIND from LOAD WHEN",
+		Title:   "completed KIND",
 		Example: "fulfilled(left, writes)",
 		Doc: "The share of requests that were completed, including asynchronous work. A request must succeed within its deadline, and all work that it starts in queues, logs, sagas and asynchronous calls must finish. " +
 			"A request is not completed if its message is dead-lettered, its order is compensated, its write is discarded by a fallback or lost by a store, or its work takes longer than the workload's `fulfil-within`. A read served by a fallback, or a missing optional call, does not lower the share. " +

@@ -19,6 +19,7 @@ func traffic() []*experiments.Measure {
 			Evaluate: perOperation(func(v experiments.Volume) int64 { return v.Messages }),
 			Clause:   "the operations of OF took VALUE KINDS messages each",
 			Label:    "KINDS messages per operation of OF",
+			Title:    "KINDS messages per operation",
 			Example:  "messages(store)",
 			Doc: "The number of messages sent per operation, over the whole run including `measure.drain`. Background traffic such as heartbeats counts too. " +
 				"For a system, it counts the messages between the system's machines, and excludes client requests and responses. " +
@@ -28,6 +29,7 @@ func traffic() []*experiments.Measure {
 			Evaluate: perOperation(func(v experiments.Volume) int64 { return v.Bytes }),
 			Clause:   "the operations of OF took VALUE bytes of KINDS messages each",
 			Label:    "bytes of KINDS messages per operation of OF",
+			Title:    "bytes of KINDS messages per operation",
 			Example:  "bytes(store)",
 			Doc: "The number of bytes sent per operation. It counts the same messages as the measure `messages`. " +
 				"Within a replicated store or a cache, a message has 64 bytes of headers, and 8 bytes for each key, value or other number. Real values are often larger. " +

@@ -20,18 +20,21 @@ func staleness() []*experiments.Measure {
 		{Name: "stale", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.Share, Histories: true, Check: checkStale, Evaluate: stale,
 			Clause:  "VALUE of reads from LOAD were stale WHEN",
 			Label:   "stale reads from LOAD WHEN",
+			Title:   "stale reads",
 			Example: "stale(left, during cut)",
 			Doc: "The share of successful reads that returned a stale value. A value is stale if a later write had been acknowledged before the read was sent. " +
 				"The order is taken from the simulation's clock, never from the store's own timestamps."},
 		{Name: "versions-behind", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.PerOperation, Counts: "versions", Histories: true, Check: checkStale, Evaluate: versionsBehind,
 			Clause:  "reads from LOAD WHEN were VALUE versions behind on average",
 			Label:   "versions behind per read from LOAD WHEN",
+			Title:   "versions behind per read",
 			Example: "versions-behind(left, during cut)",
 			Doc: "Staleness in versions: how many newer writes to the same key had been acknowledged before a read was sent. " +
 				"It is the mean over all successful reads. A fresh read counts as 0."},
 		{Name: "staleness", Args: []experiments.Arg{loadsArg, Percentile, When}, Unit: experiments.Span, Histories: true, Check: checkStale, Evaluate: Times(timesBehind), Values: timesBehind,
 			Clause:  "the PERCENTILE staleness of reads from LOAD WHEN was VALUE",
 			Label:   "PERCENTILE staleness of reads from LOAD WHEN",
+			Title:   "PERCENTILE staleness of reads",
 			Example: "staleness(left, p99, during cut)",
 			Doc: "Staleness in time: how long a value had been out of date when a read of it was sent. The time begins when the first newer write is acknowledged. " +
 				"It is the mean or a percentile over all successful reads. A fresh read counts as 0."},

@@ -14,6 +14,7 @@ func transferred() *experiments.Measure {
 		Unit: experiments.PerOperation, Counts: "MB", Meter: "part", Check: checkPart, Evaluate: megabytes,
 		Clause:  "bulk transfers sent VALUE MB through PART WHEN",
 		Label:   "MB sent through PART WHEN",
+		Title:   "MB sent through PART",
 		Example: "transferred(uplinks)",
 		Doc: "The megabytes (10^6 bytes) that bulk transfers, such as those of `hdfs`, sent through a part of the network. `cards` counts traffic from one machine to another, and `uplinks` traffic that leaves a site. " +
 			"`core` counts traffic that enters another site, including traffic from roaming clients. The name of a site or zone counts traffic that leaves it. Bytes that a machine forwards count again. Ordinary messages do not count: see the measure `bytes`.",

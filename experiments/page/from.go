@@ -180,7 +180,7 @@ func (p *Page) tell(s Source) error {
 	}
 	p.Told = "run " + strconv.FormatInt(one.Replication, 10)
 	if name := v.Name(); name != "" {
-		p.Told = name + ", " + p.Told
+		p.Told = strconv.Quote(name) + ", " + p.Told
 	}
 	if one.Events > toldMax {
 		p.survey(r, v, one, nil)

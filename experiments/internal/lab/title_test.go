@@ -22,7 +22,7 @@ labels: {load: {left: users}, faults: {cut: partition}}
 	}{
 		{"stale(left, during cut)", "", Text{"Stale reads · users · during partition", "陈旧读比例 · 用户 · 网络分区期间"}},
 		{"stale(left)", "load.right=~", Text{"Stale reads", "陈旧读比例"}},
-		{"yield(left+right, reads)", "", Text{"Reads answered in time · all clients", "读请求按时响应率 · 所有客户端"}},
+		{"yield(left+right, reads)", "", Text{"Availability for reads · all clients", "读请求可用性 · 所有客户端"}},
 		{"latency(right, p100)", "", Text{"Maximum latency · right", "延迟最大值 · right"}},
 		{"calls(web, failed, db)", "", Text{"Failed calls · web · calls to db", "失败的调用数 · web · 对 db 的调用"}},
 		{"queue(web)", "", Text{"Waiting requests · web", "排队的请求数 · web"}},

@@ -213,6 +213,7 @@ func measuresOfCaches() []*experiments.Measure {
 		{Name: "hit-rate", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Share, Evaluate: hitRate, Gather: gatherHits,
 			Clause:  "VALUE of the reads of SYSTEM were cache hits WHEN",
 			Label:   "cache hit rate of SYSTEM WHEN",
+			Title:   "cache hit rate",
 			Example: "hit-rate(cache)",
 			Doc:     "Share of reads that a cache served from memory."},
 	}

@@ -29,17 +29,20 @@ func Measures() []*experiments.Measure {
 		{Name: "divergent", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "keys", Evaluate: divergent,
 			Clause:  "on average, VALUE keys of SYSTEM differed between replicas WHEN",
 			Label:   "keys of SYSTEM whose replicas differ WHEN",
+			Title:   "keys whose replicas differ",
 			Example: "divergent(store, after cut)",
 			Doc: "The number of keys whose replicas differ, averaged over time. A key also counts while a write to it is still being " +
 				"replicated. For a machine that is down, the data that it last held is compared."},
 		{Name: "unrepaired", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "keys", Whole: true, Evaluate: unrepaired,
 			Clause:  "at the end, VALUE keys of SYSTEM differed between replicas",
 			Label:   "keys of SYSTEM whose replicas differ at the end",
+			Title:   "keys whose replicas differ at the end",
 			Example: "unrepaired(store)",
 			Doc:     "How many keys differ between replicas at the end of the run."},
 		{Name: "convergence", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Recovery, Whole: true, Evaluate: convergence, Values: convergenceTimes,
 			Clause:  "the replicas of SYSTEM converged VALUE after the end of fault FAULT",
 			Label:   "time from the end of FAULT until the replicas of SYSTEM converge",
+			Title:   "time until the replicas converge",
 			Example: "convergence(store, cut)",
 			Doc: "The median time from the end of a fault until the replicas have converged. They have converged when each key that " +
 				"differed at the end of the fault has been equal on all its replicas at least once. A key that is written continuously may never " +
@@ -54,6 +57,7 @@ func Measures() []*experiments.Measure {
 		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: discarded,
 			Clause:  "the system SYSTEM discarded VALUE acknowledged writes in conflicts",
 			Label:   "acknowledged writes that SYSTEM discarded",
+			Title:   "acknowledged writes discarded",
 			Example: "discarded(store)",
 			Doc: "How many acknowledged writes were discarded to resolve a conflict. A write is discarded when it loses to another write " +
 				"that was accepted without knowledge of it. With last-writer-wins, this happens when both sides of a network partition write the same " +

@@ -16,6 +16,7 @@ func failoverDistance() *experiments.Measure {
 		Unit: experiments.PerOperation, Whole: true, Evaluate: compareFailovers, Example: "failover-distance(store, default)",
 		Clause: "the failover times of SYSTEM had a Kolmogorov–Smirnov distance of VALUE from those of the real cluster CLUSTER",
 		Label:  "distance of SYSTEM from the real cluster CLUSTER",
+		Title:  "distance from the real cluster",
 		Doc: "How much the simulated failover times differ from those measured on a real etcd cluster. The real cluster ran etcd 3.4 " +
 			"with three members, and its leader was killed repeatedly. The value is the Kolmogorov–Smirnov distance between the two distributions of " +
 			"leaderless periods, from 0 (identical) to 1. Sampling noise inflates it, so a run needs hundreds of failovers. The clusters `default` " +

@@ -19,25 +19,25 @@ func accountOf(o *experiments.Observation, args experiments.Arguments) *account 
 
 // audits are the measures of the true state at the end of a run.
 func audits() []*experiments.Measure {
-	audit := func(name, counts, clause, label, doc string, of func(*account) int64) *experiments.Measure {
+	audit := func(name, counts, clause, label, title, doc string, of func(*account) int64) *experiments.Measure {
 		return &experiments.Measure{
-			Name: name, Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: counts, Whole: true, Clause: clause, Label: label, Example: name + "(fs)", Doc: doc,
+			Name: name, Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: counts, Whole: true, Clause: clause, Label: label, Title: title, Example: name + "(fs)", Doc: doc,
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				return experiments.Quantity{Unit: experiments.Count, Num: of(accountOf(o, args))}
 			},
 		}
 	}
 	return []*experiments.Measure{
-		audit("lost", "blocks", "the system SYSTEM lost VALUE blocks", "blocks that SYSTEM lost",
+		audit("lost", "blocks", "the system SYSTEM lost VALUE blocks", "blocks that SYSTEM lost", "blocks lost",
 			"Blocks of which too few good replicas are on any disk at the end of the run, whether or not the NameNode knows, and those that were lost before their file was replaced. A machine that has only crashed still has its disks: see \"missing\". If the edit log is lost, all blocks are.",
 			func(a *account) int64 { return a.Lost + a.Gone }),
-		audit("missing", "blocks", "in the end SYSTEM was missing VALUE blocks", "blocks of SYSTEM that cannot be read",
+		audit("missing", "blocks", "in the end SYSTEM was missing VALUE blocks", "blocks of SYSTEM that cannot be read", "unreadable blocks",
 			"Blocks that cannot be read at the end of the run, because they are lost, or their good replicas are on dead disks or on DataNodes that are down.",
 			func(a *account) int64 { return a.Missing }),
-		audit("corrupt", "blocks", "in the end SYSTEM had VALUE blocks with a corrupt replica", "blocks of SYSTEM with a corrupt replica",
+		audit("corrupt", "blocks", "in the end SYSTEM had VALUE blocks with a corrupt replica", "blocks of SYSTEM with a corrupt replica", "blocks with a corrupt replica",
 			"Blocks that have a corrupt replica at the end of the run, whether or not anybody has noticed. count(corrupt-replica) tells how many were found.",
 			func(a *account) int64 { return a.Corrupt }),
-		audit("lost-writes", "writes", "the system SYSTEM lost VALUE writes that it had acknowledged", "acknowledged writes that SYSTEM lost",
+		audit("lost-writes", "writes", "the system SYSTEM lost VALUE writes that it had acknowledged", "acknowledged writes that SYSTEM lost", "acknowledged writes lost",
 			"Writes and deletions that a NameNode has acknowledged, and that the next one would not find in the edit log.",
 			func(a *account) int64 { return a.LostWrites }),
 	}
@@ -102,16 +102,20 @@ func histories() []*experiments.Measure {
 	fault := []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}
 	return []*experiments.Measure{
 		{Name: "under-replicated", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "blocks", Evaluate: underReplicated,
-			Clause: "on average, SYSTEM knew of VALUE blocks with too few replicas WHEN", Label: "under-replicated blocks of SYSTEM WHEN", Example: "under-replicated(fs)",
+			Clause: "on average, SYSTEM knew of VALUE blocks with too few replicas WHEN", Label: "under-replicated blocks of SYSTEM WHEN",
+			Title: "under-replicated blocks", Example: "under-replicated(fs)",
 			Doc: "The mean number of blocks that the active NameNode wants to repair, over time. They have too few replicas or racks, and can still be read. The blocks of a silent DataNode count only once it is declared dead."},
 		{Name: "detection", Args: fault, Unit: experiments.Span, Whole: true, Evaluate: detection,
-			Clause: "the NameNode of SYSTEM declared a DataNode dead VALUE after FAULT", Label: "time from FAULT until SYSTEM declares a DataNode dead", Example: "detection(fs, crash)",
+			Clause: "the NameNode of SYSTEM declared a DataNode dead VALUE after FAULT", Label: "time from FAULT until SYSTEM declares a DataNode dead",
+			Title: "time to declare a DataNode dead", Example: "detection(fs, crash)",
 			Doc: "The time from the first strike of a fault until the active NameNode next declares a DataNode dead. It is unknown if it does not."},
 		{Name: "replication-time", Args: fault, Unit: experiments.Recovery, Whole: true, Evaluate: replicationTime,
-			Clause: "all blocks of SYSTEM had their replicas again VALUE after FAULT", Label: "time from FAULT to full replication of SYSTEM", Example: "replication-time(fs, crash)",
+			Clause: "all blocks of SYSTEM had their replicas again VALUE after FAULT", Label: "time from FAULT to full replication of SYSTEM",
+			Title: "time to full replication", Example: "replication-time(fs, crash)",
 			Doc: "The median time from a strike of a fault to full replication, with the time until the NameNode notices. It does not end while a block is missing, or if nobody notices. duration(re-replication) is the copying alone."},
 		{Name: "throughput", Args: []experiments.Arg{measures.System, {Name: "kind", Type: experiments.ArgKind, Optional: true}, measures.When}, Unit: experiments.PerOperation, Counts: "MB/s", Evaluate: throughput,
-			Clause: "the KIND of SYSTEM moved VALUE MB per second WHEN", Label: "data moved by the KIND of SYSTEM WHEN, MB/s", Example: "throughput(fs, reads)",
+			Clause: "the KIND of SYSTEM moved VALUE MB per second WHEN", Label: "data moved by the KIND of SYSTEM WHEN, MB/s",
+			Title: "throughput of KIND, MB/s", Example: "throughput(fs, reads)",
 			Doc: "Megabytes (10^6 bytes) per second of the blocks that clients have read or written. A block counts once, when it is complete, even if its operation fails later. Repairs do not count: see \"transferred\"."},
 	}
 }

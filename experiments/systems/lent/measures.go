@@ -79,23 +79,28 @@ func ratio(m experiments.Measure, parts func(*period) (num, den float64)) *exper
 func ofFiles() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "readable", Unit: experiments.Share, Clause: "on average, VALUE of the files of SYSTEM were readable WHEN", Label: "readable files of SYSTEM WHEN",
-			Doc: "The share of the files that have enough good pieces on devices that are running, while the broker is, over time. Lost files count as not readable, and a dead or stuck disk serves no pieces. It does not see the network: for partitions and deadlines, add a load."},
+			Title: "readable files",
+			Doc:   "The share of the files that have enough good pieces on devices that are running, while the broker is, over time. Lost files count as not readable, and a dead or stuck disk serves no pieces. It does not see the network: for partitions and deadlines, add a load."},
 			func(p *period) (float64, float64) { return p.area(p.Readable), p.area(p.Stored) }),
 		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "files", Whole: true, Example: "lost(pool)",
 			Clause: "the system SYSTEM lost VALUE files", Label: "files that SYSTEM lost",
-			Doc: "Files of which too few good pieces are left at the end of the run, whether or not the broker knows, and those that were lost before they were replaced. A device that sleeps or has crashed still has its pieces. A piece that the broker no longer lists is not good.",
+			Title: "files lost",
+			Doc:   "Files of which too few good pieces are left at the end of the run, whether or not the broker knows, and those that were lost before they were replaced. A device that sleeps or has crashed still has its pieces. A piece that the broker no longer lists is not good.",
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				a := accountOf(o, args)
 				return experiments.Quantity{Unit: experiments.Count, Num: a.Lost.Last() + a.Doomed}
 			}},
 		ratio(experiments.Measure{Name: "loss-rate", Unit: experiments.PerOperation, Counts: "a month", Clause: "a file of SYSTEM was lost at a rate of VALUE a month WHEN", Label: "losses of SYSTEM per file and month WHEN",
-			Doc: "Lost files, divided by the months for which files were kept. A rate of 0 says only that these runs had no loss: P(loss) bounds the chance."},
+			Title: "losses per file and month",
+			Doc:   "Lost files, divided by the months for which files were kept. A rate of 0 says only that these runs had no loss: P(loss) bounds the chance."},
 			func(p *period) (float64, float64) { return p.monthly(p.Lost), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "pieces", Unit: experiments.PerOperation, Counts: "pieces", Clause: "on average, VALUE pieces of a file of SYSTEM counted WHEN", Label: "pieces of a file of SYSTEM that count WHEN",
-			Doc: "The mean number of pieces that the broker counts and pays for, of each file that is not lost. Some may be on devices that have left, or with cheats."},
+			Title: "pieces of a file that count",
+			Doc:   "The mean number of pieces that the broker counts and pays for, of each file that is not lost. Some may be on devices that have left, or with cheats."},
 			func(p *period) (float64, float64) { return p.area(p.Paid) - p.area(p.Futile), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "repair-traffic", Unit: experiments.PerOperation, Counts: "times a month", Clause: "the repairs of SYSTEM moved VALUE times its data a month WHEN", Label: "repair traffic of SYSTEM WHEN, times its data a month",
-			Doc: "The bytes that repairs read and write in a month of 30 days, for each byte of the files that are not lost. A piece counts when all of it has arrived."},
+			Title: "monthly repair traffic per stored byte",
+			Doc:   "The bytes that repairs read and write in a month of 30 days, for each byte of the files that are not lost. A piece counts when all of it has arrived."},
 			func(p *period) (float64, float64) {
 				return p.piece * (p.monthly(p.Read) + p.monthly(p.Written)), p.area(p.Kept)
 			}),
@@ -105,15 +110,18 @@ func ofFiles() []*experiments.Measure {
 func ofMoney() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "price", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte in SYSTEM cost VALUE a month WHEN", Label: "price of a terabyte in SYSTEM for a month WHEN",
-			Doc: "What a client pays for a terabyte and a month, so that the broker covers its costs and its margin. The costs are the pay for all pieces that count, and for what repairs read. Nobody is charged for a lost file."},
+			Title: "monthly price per terabyte",
+			Doc:   "What a client pays for a terabyte and a month, so that the broker covers its costs and its margin. The costs are the pay for all pieces that count, and for what repairs read. Nobody is charged for a lost file."},
 			func(p *period) (float64, float64) { return p.piece * p.costs() * (1 + p.prices.margin), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "earnings", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte lent to SYSTEM earned VALUE a month WHEN", Label: "earnings of a terabyte lent to SYSTEM for a month WHEN",
-			Doc: "What lenders get in a month, for storage and for what repairs read, for each terabyte of good pieces that they hold. It falls if their pieces stop counting at night. What cheats get for pieces that they do not have is left out: see \"cheated\"."},
+			Title: "monthly earnings per terabyte lent",
+			Doc:   "What lenders get in a month, for storage and for what repairs read, for each terabyte of good pieces that they hold. It falls if their pieces stop counting at night. What cheats get for pieces that they do not have is left out: see \"cheated\"."},
 			func(p *period) (float64, float64) {
 				return p.costs() - float64(p.prices.storage*p.area(p.Cheated)), p.area(p.Good)
 			}),
 		ratio(experiments.Measure{Name: "cheated", Unit: experiments.Share, Clause: "cheats got VALUE of what SYSTEM paid for storage WHEN", Label: "pay of SYSTEM for pieces that cheats do not have WHEN",
-			Doc: "The share of the pay for storage that goes to cheats, for pieces that they do not have."},
+			Title: "share of pay that goes to cheats",
+			Doc:   "The share of the pay for storage that goes to cheats, for pieces that they do not have."},
 			func(p *period) (float64, float64) { return p.area(p.Cheated), p.area(p.Paid) }),
 	}
 }

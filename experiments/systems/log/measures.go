@@ -37,7 +37,8 @@ func harms() []*experiments.Measure {
 	how := experiments.Arg{Name: "how", Type: experiments.ArgText, Optional: true, Doc: "the type of loss: `gone`, `skipped` or `expired`; default: all three"}
 	return []*experiments.Measure{
 		{Name: "lost", Args: []experiments.Arg{measures.System, how}, Unit: experiments.Count, Counts: "records", Whole: true, Check: checkHow, Evaluate: lost,
-			Clause: "log SYSTEM lost VALUE acknowledged HOW records", Label: "acknowledged HOW records that SYSTEM lost", Example: "lost(events)",
+			Clause: "log SYSTEM lost VALUE acknowledged HOW records", Label: "acknowledged HOW records that SYSTEM lost",
+			Title: "acknowledged HOW records lost", Example: "lost(events)",
 			Doc: "How many acknowledged records were lost. " +
 				"A record is `gone` if the latest leader of its partition does not have it at the end of the run, even if a consumer read it earlier. " +
 				"It is `skipped` if a consumer group moved past it without handling it. " +
@@ -45,23 +46,28 @@ func harms() []*experiments.Measure {
 				"If a partition's leader has stopped and has no successor, a record is `gone` only if no replica has it, counting the disks of replicas that are down. " +
 				"If no record is gone in that case, but some replicas lack a record, the result is unknown."},
 		{Name: "duplicates", Args: when, Unit: experiments.Count, Counts: "records", Evaluate: duplicates,
-			Clause: "log SYSTEM has VALUE duplicate records WHEN", Label: "duplicate records in SYSTEM WHEN", Example: "duplicates(events)",
+			Clause: "log SYSTEM has VALUE duplicate records WHEN", Label: "duplicate records in SYSTEM WHEN",
+			Title: "duplicate records", Example: "duplicates(events)",
 			Doc: "How many records in the log are duplicates, caused by retries of the producer or its caller. A record counts in the period in which it was published."},
 		{Name: "copies", Args: when, Unit: experiments.PerOperation, Evaluate: copies,
-			Clause: "a published record appears VALUE times in log SYSTEM on average WHEN", Label: "copies per published record in SYSTEM WHEN", Example: "copies(events)",
+			Clause: "a published record appears VALUE times in log SYSTEM on average WHEN", Label: "copies per published record in SYSTEM WHEN",
+			Title: "copies per published record", Example: "copies(events)",
 			Doc: "How many times a published record appears in the log, on average. Records that are not in the log at all do not count."},
 		{Name: "reordered", Args: when, Unit: experiments.Count, Counts: "records", Evaluate: counting(func(e *entry) bool { return e.Overtaken }),
-			Clause: "VALUE records of SYSTEM were out of order WHEN", Label: "records of SYSTEM out of order WHEN", Example: "reordered(events)",
+			Clause: "VALUE records of SYSTEM were out of order WHEN", Label: "records of SYSTEM out of order WHEN",
+			Title: "records out of order", Example: "reordered(events)",
 			Doc: "How many records were overtaken by a later record from the same producer to the same partition. This can happen in the log or in a consumer group. " +
 				"Duplicates and repeated handling are ignored."},
 		{Name: "ghosts", Args: when, Unit: experiments.Count, Counts: "records", Evaluate: counting(func(e *entry) bool { return e.Told == ask.Fail && e.Committed != sim.Never }),
-			Clause: "log SYSTEM committed VALUE records that were reported as failed WHEN", Label: "records committed in SYSTEM but reported as failed WHEN", Example: "ghosts(events)",
+			Clause: "log SYSTEM committed VALUE records that were reported as failed WHEN", Label: "records committed in SYSTEM but reported as failed WHEN",
+			Title: "records committed but reported as failed", Example: "ghosts(events)",
 			Doc: "How many records were committed although their producer reported a definite failure. A timeout does not count, because it reports an unknown outcome."},
 		{Name: "reused-offsets", Args: system, Unit: experiments.Count, Counts: "offsets", Whole: true,
 			Evaluate: func(o *observation, args arguments) quantity {
 				return quantity{Unit: experiments.Count, Num: accountOf(o, args).Reused}
 			},
-			Clause: "log SYSTEM reused VALUE committed offsets for different records", Label: "offsets of SYSTEM with two records", Example: "reused-offsets(events)",
+			Clause: "log SYSTEM reused VALUE committed offsets for different records", Label: "offsets of SYSTEM with two records",
+			Title: "offsets with two records", Example: "reused-offsets(events)",
 			Doc: "How many times an offset was committed with one record, and later with another. Two consumers can then read different records at one offset."},
 	}
 }
@@ -72,22 +78,27 @@ func ofGroups() []*experiments.Measure {
 	args := []experiments.Arg{measures.System, group, measures.When}
 	return []*experiments.Measure{
 		{Name: "repeated", Args: args, Unit: experiments.Count, Counts: "records", Check: checkGroup, Evaluate: repeated,
-			Clause: "the GROUP consumers of SYSTEM may have handled VALUE records more than once WHEN", Label: "records of SYSTEM that GROUP consumers may have handled twice WHEN", Example: "repeated(events)",
+			Clause: "the GROUP consumers of SYSTEM may have handled VALUE records more than once WHEN", Label: "records of SYSTEM that GROUP consumers may have handled twice WHEN",
+			Title: "records that consumers may have handled twice", Example: "repeated(events)",
 			Doc: "How many published records a consumer group may have handled more than once. " +
 				"Either the log contains duplicates, or a consumer processed a record again after a crash, a rebalance or a call with an unknown outcome. " +
 				"A record counts in the period in which it was published."},
 		{Name: "handled", Args: args, Unit: experiments.Count, Counts: "records", Check: checkGroup, Evaluate: handled,
-			Clause: "the GROUP consumers of SYSTEM handled VALUE records WHEN", Label: "records of SYSTEM that GROUP consumers handled WHEN", Example: "handled(events)",
+			Clause: "the GROUP consumers of SYSTEM handled VALUE records WHEN", Label: "records of SYSTEM that GROUP consumers handled WHEN",
+			Title: "records that consumers handled", Example: "handled(events)",
 			Doc: "How many records were handled for the first time in the measured period. With several consumer groups, a record counts once the last group has handled it."},
 		{Name: "backlog", Args: args, Unit: experiments.PerOperation, Counts: "records", Check: checkGroup, Evaluate: backlog,
-			Clause: "on average, the GROUP consumers of SYSTEM were VALUE records behind WHEN", Label: "lag of the GROUP consumers of SYSTEM WHEN", Example: "backlog(events)",
+			Clause: "on average, the GROUP consumers of SYSTEM were VALUE records behind WHEN", Label: "lag of the GROUP consumers of SYSTEM WHEN",
+			Title: "backlog", Example: "backlog(events)",
 			Doc: "The time-averaged consumer lag: the number of records in the log that at least one consumer group has not yet handled. " +
 				"Kafka's tools measure lag from the committed offset, so they report higher values."},
 		{Name: "catch-up", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}, group}, Unit: experiments.Recovery, Whole: true, Check: checkGroup, Evaluate: catchUp,
-			Clause: "the GROUP consumers of SYSTEM had caught up VALUE after fault FAULT", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT", Example: "catch-up(events, outage)",
+			Clause: "the GROUP consumers of SYSTEM had caught up VALUE after fault FAULT", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT",
+			Title: "time until consumers catch up", Example: "catch-up(events, outage)",
 			Doc: "The median time from the end of a fault until the consumer lag is zero. If the run ends first, the time is censored: it counts as longer than was observed."},
 		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
-			Clause: "the PERCENTILE time of a record in SYSTEM until GROUP consumers had handled it WHEN was VALUE", Label: "PERCENTILE time in SYSTEM until GROUP consumers are done WHEN", Example: "sojourn(events, p99)",
+			Clause: "the PERCENTILE time of a record in SYSTEM until GROUP consumers had handled it WHEN was VALUE", Label: "PERCENTILE time in SYSTEM until GROUP consumers are done WHEN",
+			Title: "PERCENTILE time in the system", Example: "sojourn(events, p99)",
 			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every group has handled the record. " + judge.WaitedDoc +
 				" Lost records do not count. A record counts in the period in which it was published."},
 	}

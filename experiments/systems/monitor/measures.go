@@ -21,28 +21,34 @@ func measuresOfMonitors() []*experiments.Measure {
 	const median = " It is the median across all occurrences of the fault in all runs, unless you name another percentile. "
 	all := []*experiments.Measure{
 		{Name: "time-to-fire", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.firing }),
-			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM fired was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT fires", Example: "time-to-fire(prometheus, outage)",
+			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM fired was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT fires",
+			Title: "PERCENTILE time until the alert fires", Example: "time-to-fire(prometheus, outage)",
 			Doc: "The time from the start of a fault until an alert fires, or 0 if an alert is already firing." + median + "An occurrence for which no alert fired is censored: it counts as longer than was observed."},
 		{Name: "time-to-page", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.open }),
-			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM paged was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT pages", Example: "time-to-page(prometheus, outage)",
+			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM paged was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT pages",
+			Title: "PERCENTILE time until the alert pages", Example: "time-to-page(prometheus, outage)",
 			Doc: "The time from the start of a fault until an alert pages the person on call, or 0 if an earlier page is still unresolved." + median + "An occurrence without a page is censored: it counts as longer than was observed."},
 		{Name: "time-to-clear", Args: timed, Unit: experiments.Recovery, Evaluate: timeToClear,
-			Clause: "the PERCENTILE time from the end of fault FAULT until the alert ALERT of SYSTEM cleared was VALUE", Label: "PERCENTILE time from the end of FAULT until the alert ALERT clears", Example: "time-to-clear(prometheus, outage)",
+			Clause: "the PERCENTILE time from the end of fault FAULT until the alert ALERT of SYSTEM cleared was VALUE", Label: "PERCENTILE time from the end of FAULT until the alert ALERT clears",
+			Title: "PERCENTILE time until the alert clears", Example: "time-to-clear(prometheus, outage)",
 			Doc: "The time from the end of a fault until its alerts no longer fire." + median + "Occurrences for which no alert fired do not count."},
 		{Name: "paged", Args: []experiments.Arg{measures.System, fault, alert}, Unit: experiments.Share, Evaluate: paged,
-			Clause: "the alert ALERT of SYSTEM paged for VALUE of the occurrences of fault FAULT", Label: "occurrences of FAULT for which the alert ALERT pages", Example: "paged(prometheus, outage)",
+			Clause: "the alert ALERT of SYSTEM paged for VALUE of the occurrences of fault FAULT", Label: "occurrences of FAULT for which the alert ALERT pages",
+			Title: "faults that cause a page", Example: "paged(prometheus, outage)",
 			Doc: "The share of a fault's occurrences for which the person on call was paged. An occurrence counts if a page was unresolved during it, or was sent just after it. " +
 				"This is the recall of the alerts. It also applies to faults that fail only some requests."},
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
 			Unit: experiments.Count, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: missedOutages,
-			Clause: "monitor SYSTEM did not page for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
+			Clause: "monitor SYSTEM did not page for VALUE outages of LOAD", Label: "outages of LOAD without a page",
+			Title: "outages without a page", Example: "missed-outages(prometheus, users)",
 			Doc: "How many outages caused no page, either during the outage or just after it. " +
 				"An outage is a period in which at least 90% of the requests, and at least 3, fail or are not completed (`fulfilled`). " +
 				"This is checked for the whole workload, for each endpoint, and for each operation, such as `write`. " +
 				"An outage that is still going on when the run ends counts only if its page is already overdue."},
 		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "minimum number of failed requests that justifies a page"}, alert},
 			Unit: experiments.Count, Gather: keepAllLoads, Follow: judge.NewWorkIfHidden, Evaluate: falseAlarms,
-			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM", Example: "false-alarms(prometheus)",
+			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM",
+			Title: "false alarms", Example: "false-alarms(prometheus)",
 			Doc: "How many pages were sent although users were hardly affected. It counts the failed requests of all workloads in the alert's look-back period. " +
 				"A page is a false alarm if fewer than `k` requests failed, or if the failed share was below both 1% and half the alert's threshold. " +
 				"For an alert on slow requests, slow requests count as failed."},

@@ -15,15 +15,18 @@ func ownMeasures() []*experiments.Measure {
 		{Name: "siblings", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "values", Check: only(isSiblings), Evaluate: siblings,
 			Clause: "a response from SYSTEM had VALUE values on average WHEN",
 			Label:  "values per response from SYSTEM WHEN",
+			Title:  "values per response",
 			Doc: "The mean number of concurrent values (siblings) in the response to a `get` or a `put`. It is 1 if there are no " +
 				"conflicts; otherwise the client has to merge the values. Responses without a value do not count."},
 		{Name: "oversold", Unit: experiments.Count, Counts: "items", Check: only(isStock), Evaluate: oversold,
 			Clause: "the system SYSTEM sold VALUE items that it did not have",
 			Label:  "items that SYSTEM sold and did not have",
+			Title:  "oversold items",
 			Doc:    "How many more items were sold than were in stock. Only acknowledged sales count, summed over all keys."},
 		{Name: "turned-away", Unit: experiments.Count, Counts: "buyers", Check: only(isStock), Evaluate: turnedAway,
 			Clause: "the system SYSTEM turned away VALUE buyers while items were left",
 			Label:  "buyers that SYSTEM turned away while items were left",
+			Title:  "buyers turned away while items were left",
 			Doc: "How many buyers were told \"sold out\" while items were still unsold. This is the cost of `escrow`: one primary can " +
 				"run out while another still has stock. \"Sold out\" is a valid response, so it does not lower availability (`yield`)."},
 		{Name: "strong-convergence", Unit: experiments.Judgement, Evaluate: judgement(func(a *account) string { return a.diverged }),

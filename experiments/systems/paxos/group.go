@@ -72,13 +72,15 @@ func kindMeasures() []*experiments.Measure {
 			m.Doc = judge.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
 		case "terms":
 			m.Counts, m.Clause, m.Label = "rounds", "the ballots of SYSTEM went through VALUE rounds", "rounds of ballots in SYSTEM"
+			m.Title = "rounds of ballots"
 			m.Doc = "The round number of the highest ballot that any member has promised. A proposer uses the round after the highest " +
 				"that it has seen, so a group that keeps its first leader stays in round 1."
 		}
 	}
 	return append(all, &experiments.Measure{
 		Name: "forced-writes", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "syncs", Whole: true, Evaluate: forcedWrites,
-		Clause: "the disks of SYSTEM did VALUE syncs for each operation", Label: "syncs per operation of SYSTEM", Example: "forced-writes(store)",
+		Clause: "the disks of SYSTEM did VALUE syncs for each operation", Label: "syncs per operation of SYSTEM",
+		Title: "syncs per operation", Example: "forced-writes(store)",
 		Doc: "Disk syncs per operation, summed over all members. It covers the whole run, including the drain period after the " +
 			"measurement. Syncs for elections and snapshots count too, but not the sync that opens the log when a member starts. Writes in a batch " +
 			"share one sync.",

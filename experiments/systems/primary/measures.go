@@ -19,6 +19,7 @@ func measuresOfFailover() []*experiments.Measure {
 		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, ByKeys: true, Evaluate: recoveryPoint, Values: recoveryPoints,
 			Clause:  "fault FAULT lost VALUE of writes to SYSTEM (PERCENTILE RPO)",
 			Label:   "PERCENTILE data loss window (RPO) of SYSTEM for FAULT",
+			Title:   "PERCENTILE data loss window (RPO)",
 			Example: "rpo(store, crash)",
 			Doc: "The data loss window of a fault, which a recovery point objective (RPO) limits. It is the time from the " +
 				"acknowledgement of the oldest lost write to the fault, or 0s if the fault lost no writes. If the fault occurs several times in a run, " +
@@ -28,6 +29,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
 			Clause:  "the failover of SYSTEM took VALUE from fault FAULT to STEP",
 			Label:   "time from FAULT to STEP in SYSTEM",
+			Title:   "time to STEP",
 			Example: "failover(store, crash, promotion)",
 			Doc: "The median time from a fault on the primary to a given step of the failover. The steps are `suspicion` (a standby " +
 				"detects the failure), `decision` (a new primary is chosen), `promotion` (it starts serving) and `reroute` (DNS or the load balancer " +
@@ -36,6 +38,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Evaluate: queryAccuracy,
 			Clause:   "the failure detectors of SYSTEM had no false suspicion for VALUE of the time WHEN",
 			Label:    "time without a false suspicion in SYSTEM WHEN",
+			Title:    "time without a false suspicion",
 			Example:  "accuracy(store)",
 			Doc: "The share of time in which a standby's failure detector correctly considers the primary alive. It is averaged " +
 				"over all standbys, and only time with a running primary counts. This is Chen's query accuracy probability."},
@@ -43,6 +46,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Evaluate: mistakeLength,
 			Clause:   "a false suspicion in SYSTEM lasted VALUE s on average WHEN",
 			Label:    "length of a false suspicion in SYSTEM WHEN, s",
+			Title:    "length of a false suspicion, s",
 			Example:  "mistaken(store)",
 			Doc: "The mean duration of a false suspicion, in seconds. During a false suspicion, a standby's failure detector " +
 				"reports the primary as failed although it is running. This is Chen's mistake duration."},

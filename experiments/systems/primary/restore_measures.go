@@ -28,6 +28,7 @@ func measuresOfRestores() []*experiments.Measure {
 			},
 			Clause:  "the data of SYSTEM was restored VALUE after fault FAULT",
 			Label:   "time from FAULT until the data of SYSTEM is restored",
+			Title:   "time to restore the data",
 			Example: "restore-time(store, oops)",
 			Doc: "The median time from a fault that destroys data until the store serves the restored data. It includes detection, " +
 				"download and log replay. It can be longer than `rto`, which ends once requests succeed, even if they use other keys or find the deleted " +

@@ -104,6 +104,7 @@ func drainTime() *experiments.Measure {
 		Check: measures.CheckAfter, Evaluate: draining,
 		Clause:  "the PERCENTILE time until SYSTEM was empty WHEN was VALUE",
 		Label:   "PERCENTILE time until SYSTEM is empty WHEN",
+		Title:   "PERCENTILE time to drain the backlog",
 		Example: "drain-time(jobs)",
 		Doc: "The time from the end of the last fault or traffic surge until the queue is first empty. It is reported as the mean or a percentile across runs. " +
 			"To measure from a specific fault or surge, name it: `drain-time(jobs, after sale)`. " +

@@ -20,6 +20,7 @@ func lost() *experiments.Measure {
 	m := judge.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. "+
 		"For a replicated queue, the leader's state is used.")
 	m.Clause, m.Label, m.Example = "queue SYSTEM lost VALUE acknowledged messages", "acknowledged messages that SYSTEM lost", "lost(jobs)"
+	m.Title = "acknowledged messages lost"
 	return m
 }
 

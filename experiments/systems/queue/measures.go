@@ -21,6 +21,7 @@ func measuresOfQueues() []*experiments.Measure {
 		{Name: "repeated", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: repeated,
 			Clause:  "workers may have handled VALUE messages of SYSTEM more than once WHEN",
 			Label:   "messages of SYSTEM that may have been handled twice WHEN",
+			Title:   "messages that may have been handled twice",
 			Example: "repeated(jobs)",
 			Doc: "How many messages workers may have handled more than once. " +
 				"Either more than one delivery reached a worker, as far as the queue knows, or a publisher got no response and published the message again. " +
@@ -28,16 +29,19 @@ func measuresOfQueues() []*experiments.Measure {
 		{Name: "deliveries", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Evaluate: deliveries,
 			Clause:  "a message of SYSTEM was delivered VALUE times on average WHEN",
 			Label:   "deliveries per message of SYSTEM WHEN",
+			Title:   "deliveries per message",
 			Example: "deliveries(jobs)",
 			Doc:     "How many times a message was delivered, on average. Messages that are still waiting do not count. Deliveries that the worker refused count only with `count-refusals: true`."},
 		{Name: "backlog", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "messages", Evaluate: backlog,
 			Clause:  "on average, SYSTEM held VALUE messages WHEN",
 			Label:   "messages in SYSTEM WHEN",
+			Title:   "backlog",
 			Example: "backlog(jobs)",
 			Doc:     "The time-averaged number of messages that are queued or being processed by a worker. Dead letters do not count."},
 		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause:  "the PERCENTILE time of a message in SYSTEM WHEN was VALUE",
 			Label:   "PERCENTILE time of a message in SYSTEM WHEN",
+			Title:   "PERCENTILE time in the system",
 			Example: "sojourn(jobs, p99)",
 			Doc: "How long messages were in the queue: the mean, or a percentile. " +
 				"The time runs from when the queue acknowledges a message to its publisher until the queue learns that a worker has handled it. " +
@@ -45,6 +49,7 @@ func measuresOfQueues() []*experiments.Measure {
 		{Name: "reordered", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: reordered,
 			Clause:  "in SYSTEM, VALUE messages were handled after a newer one with the same key WHEN",
 			Label:   "messages of SYSTEM handled out of order WHEN",
+			Title:   "messages handled out of order",
 			Example: "reordered(jobs)",
 			Doc: "How many messages were handled after a newer message with the same key. Messages are ordered by when the queue accepted them. " +
 				"A message counts as handled when the queue receives the worker's acknowledgement that deletes it. " +

@@ -149,6 +149,7 @@ func zombies() *experiments.Measure {
 		},
 		Clause:  "VALUE deleted values came back in SYSTEM",
 		Label:   "deleted values that came back in SYSTEM",
+		Title:   "deleted values that came back",
 		Example: "zombies(store)",
 		Doc: "How many deleted values came back because their tombstones were purged too early. A value has come back if a running " +
 			"replica holds it and no running replica holds anything newer. It counts even if no client reads it, or if its deletion was not " +

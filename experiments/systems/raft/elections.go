@@ -8,7 +8,8 @@ import (
 
 var electionTime = &experiments.Measure{
 	Name: "election-time", Args: []experiments.Arg{measures.System, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Evaluate: settling,
-	Clause: "the PERCENTILE time until SYSTEM had a stable leader was VALUE", Label: "PERCENTILE time until SYSTEM has a stable leader", Example: "election-time(store, p99)",
+	Clause: "the PERCENTILE time until SYSTEM had a stable leader was VALUE", Label: "PERCENTILE time until SYSTEM has a stable leader",
+	Title: "PERCENTILE time to elect a stable leader", Example: "election-time(store, p99)",
 	Doc: "The time that a group needs to elect a stable leader, as the mean or a percentile over all runs. It spans from the first to " +
 		"the last leaderless moment of the measurement, so it is meant for runs with a single failure. Unlike `leaderless`, it includes the time " +
 		"under leaders that are quickly deposed. In the mean, an unfinished election counts until the end of the measurement. In a percentile, " +
@@ -17,7 +18,8 @@ var electionTime = &experiments.Measure{
 
 var slowElection = &experiments.Measure{
 	Name: "slow-election", Args: []experiments.Arg{measures.System, {Name: "limit", Type: experiments.ArgSpan}}, Unit: experiments.Chance, Whole: true, Evaluate: slow,
-	Clause: "the system SYSTEM took more than LIMIT to elect a stable leader in VALUE of the runs", Label: "elections in SYSTEM that take more than LIMIT", Example: "slow-election(store, 1s)",
+	Clause: "the system SYSTEM took more than LIMIT to elect a stable leader in VALUE of the runs", Label: "elections in SYSTEM that take more than LIMIT",
+	Title: "elections that take more than LIMIT", Example: "slow-election(store, 1s)",
 	Doc: "The probability that `election-time` exceeds a limit. The measurement must continue for longer than that limit after the failure.",
 }
 

@@ -22,12 +22,14 @@ func Measures() []*experiments.Measure {
 		judge.LostMeasure("writes", "A write is lost if it is in neither the leader's log nor its snapshot at the end of the run. If "+
 			"there is no leader, a write is lost if no member has it."),
 		{Name: "leaderless", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: leaderless, Values: vacancies,
-			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN", Example: "leaderless(store)",
+			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN",
+			Title: "time without a leader", Example: "leaderless(store)",
 			Doc: "The total time without a leader, including the time before the first election. A leader that is isolated by a network " +
 				"partition counts as the leader until it steps down."},
 		electionTime, slowElection,
 		{Name: "terms", Args: system, Unit: experiments.Count, Counts: "terms", Whole: true, Evaluate: terms,
-			Clause: "the system SYSTEM went through VALUE terms", Label: "terms of SYSTEM", Example: "terms(store)",
+			Clause: "the system SYSTEM went through VALUE terms", Label: "terms of SYSTEM",
+			Title: "terms", Example: "terms(store)",
 			Doc: "The highest term that any member has reached. Each election starts a new term, so a group that keeps its first leader stays in term 1."},
 	}
 }

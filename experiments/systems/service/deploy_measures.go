@@ -32,16 +32,20 @@ func measuresOfPods() []*experiments.Measure {
 	args := []experiments.Arg{measures.System, {Name: "state", Type: experiments.ArgText, Doc: "all, ready, new, old, desired, pending, terminating or placed"}, measures.When}
 	return []*experiments.Measure{
 		{Name: "pods", Args: args, Unit: experiments.PerOperation, Counts: "pods", Check: checkPods, Evaluate: meanPods,
-			Clause: "the mean number of STATE pods of SYSTEM WHEN was VALUE", Label: "STATE pods of SYSTEM WHEN", Example: "pods(web, ready)",
+			Clause: "the mean number of STATE pods of SYSTEM WHEN was VALUE", Label: "STATE pods of SYSTEM WHEN",
+			Title: "STATE pods", Example: "pods(web, ready)",
 			Doc: "The time-averaged number of pods of a service with `deploy` or `autoscale`." + ofStates},
 		{Name: "fewest-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Min),
-			Clause: "the lowest number of STATE pods of SYSTEM WHEN was VALUE", Label: "fewest STATE pods of SYSTEM WHEN", Example: "fewest-pods(web, ready)",
+			Clause: "the lowest number of STATE pods of SYSTEM WHEN was VALUE", Label: "fewest STATE pods of SYSTEM WHEN",
+			Title: "lowest number of STATE pods", Example: "fewest-pods(web, ready)",
 			Doc: "The lowest number of pods that a service with `deploy` or `autoscale` had at any time." + ofStates},
 		{Name: "most-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Max),
-			Clause: "the highest number of STATE pods of SYSTEM WHEN was VALUE", Label: "most STATE pods of SYSTEM WHEN", Example: "most-pods(web, all)",
+			Clause: "the highest number of STATE pods of SYSTEM WHEN was VALUE", Label: "most STATE pods of SYSTEM WHEN",
+			Title: "peak number of STATE pods", Example: "most-pods(web, all)",
 			Doc: "The highest number of pods that a service with `deploy` or `autoscale` had at any time." + ofStates},
 		{Name: "machine-hours", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "machine-hours", Whole: true, Evaluate: machineHours,
-			Clause: "service SYSTEM used VALUE machine-hours WHEN", Label: "machine-hours of SYSTEM WHEN", Example: "machine-hours(web)",
+			Clause: "service SYSTEM used VALUE machine-hours WHEN", Label: "machine-hours of SYSTEM WHEN",
+			Title: "machine-hours", Example: "machine-hours(web)",
 			Doc: "The total machine time that a service used, in hours. " +
 				"For a service with `deploy` or `autoscale`, a machine counts while it has a pod, even one that is starting or terminating. " +
 				"On shared nodes, each pod counts as one machine. Spare machines and load balancers do not count. You can use this measure as the cost in `nines find`."},

@@ -32,30 +32,35 @@ func ofTransactions() []*experiments.Measure {
 			Evaluate: func(o *observation, args arguments) quantity {
 				return quantity{Unit: experiments.Count, Num: aborts(o, args).Num}
 			},
-			Clause: "the system SYSTEM had VALUE CAUSE aborts WHEN", Label: "CAUSE aborts in SYSTEM WHEN", Example: "aborts(db, deadlock)",
+			Clause: "the system SYSTEM had VALUE CAUSE aborts WHEN", Label: "CAUSE aborts in SYSTEM WHEN",
+			Title: "CAUSE aborts", Example: "aborts(db, deadlock)",
 			Doc: "How many transactions were aborted. write-conflict: another has written its key since its snapshot. read-conflict: another has written what it read, or has voted on a key that it writes. " +
 				"deadlock and lock-timeout: it waited for a lock. timeout: its deadline passed, or a shard was silent. unavailable: a shard refused it or had lost its locks, or its coordinator stepped down. " +
 				"presumed: recovery found it without a decision. rollback: it asked for that, would overdraw an account, or is a compare-and-set that found another value; its client counts that as a success."},
 		{Name: "abort-rate", Args: ofCause, Unit: experiments.Share, Whole: true, Check: checkCause, Evaluate: aborts,
-			Clause: "VALUE of the transactions of SYSTEM ended in CAUSE aborts WHEN", Label: "transactions of SYSTEM that end in CAUSE aborts WHEN", Example: "abort-rate(db)",
+			Clause: "VALUE of the transactions of SYSTEM ended in CAUSE aborts WHEN", Label: "transactions of SYSTEM that end in CAUSE aborts WHEN",
+			Title: "transactions that end in CAUSE aborts", Example: "abort-rate(db)",
 			Doc: "The share of aborts among the transactions whose end a coordinator knows. Each attempt counts, and so do a single read or write, and the last read of a schedule. See aborts for the causes."},
 		{Name: "lock-waits", Args: plain, Unit: experiments.Count, Counts: "statements", Whole: true,
 			Evaluate: func(o *observation, args arguments) quantity {
 				return quantity{Unit: experiments.Count, Num: int64(len(waits.Values(o, args)))}
 			},
-			Clause: "VALUE statements of SYSTEM waited for a lock WHEN", Label: "statements of SYSTEM that wait for a lock WHEN", Example: "lock-waits(db)",
+			Clause: "VALUE statements of SYSTEM waited for a lock WHEN", Label: "statements of SYSTEM that wait for a lock WHEN",
+			Title: "statements that wait for a lock", Example: "lock-waits(db)",
 			Doc: "How many statements had to wait: writes for the lock of their key, and reads for a transaction that may have committed."},
-		times("lock-wait", "wait for a lock in SYSTEM", waits, "How long a statement waited for a lock, among those that had to: the mean, or a percentile. A wait that ends in an abort counts too."),
+		times("lock-wait", "wait for a lock", waits, "How long a statement waited for a lock, among those that had to: the mean, or a percentile. A wait that ends in an abort counts too."),
 		{Name: "number", Args: []experiments.Arg{measures.System, {Name: "key", Type: experiments.ArgText, Doc: "as in a schedule: x or 17"}}, Unit: experiments.Count, Whole: true, Histories: true,
 			Check: func(_ *experiments.Scenario, args arguments) error {
 				_, err := schedule.Key(args["key"])
 				return err
 			},
-			Evaluate: number, Clause: "the key KEY of SYSTEM held VALUE at the end", Label: "number at key KEY of SYSTEM", Example: "number(db, x)",
+			Evaluate: number, Clause: "the key KEY of SYSTEM held VALUE at the end", Label: "number at key KEY of SYSTEM",
+			Title: "number at key KEY", Example: "number(db, x)",
 			Doc: "The number that the last committed read of a key has found. A schedule ends with such a read. There is none if that read has missed a write that committed."},
 		{Name: "shard-load", Args: []experiments.Arg{measures.System, {Name: "shard", Type: experiments.ArgCount, Optional: true, Doc: "its number, from 1; default: the busiest"}, measures.When},
 			Unit: experiments.Share, Whole: true, Check: checkShard, Evaluate: load,
-			Clause: "VALUE of the statements of SYSTEM went to one shard SHARD WHEN", Label: "statements of SYSTEM at one shard SHARD WHEN", Example: "shard-load(db, 2)",
+			Clause: "VALUE of the statements of SYSTEM went to one shard SHARD WHEN", Label: "statements of SYSTEM at one shard SHARD WHEN",
+			Title: "statements at one shard SHARD", Example: "shard-load(db, 2)",
 			Doc: "The share of all reads and writes of keys that arrived at one shard, or at the busiest. With n even shards it is 1/n."},
 	}
 }
@@ -63,23 +68,26 @@ func ofTransactions() []*experiments.Measure {
 // ofCommits returns the measures of two-phase commit.
 func ofCommits() []*experiments.Measure {
 	plain := []experiments.Arg{measures.System, measures.When}
-	doubt := times("in-doubt", "time in doubt in SYSTEM", lengths(doubts),
+	doubt := times("in-doubt", "time in doubt", lengths(doubts),
 		"How long a shard could neither commit nor abort a transaction, from its yes until it heard the outcome: the mean, or a percentile; p100 is the longest. It keeps its locks meanwhile. "+
 			judge.WaitedDoc)
 	return []*experiments.Measure{
 		doubt,
-		times("commit-time", "time to decide a two-phase commit in SYSTEM", lengths(func(a account) []protocol.Spell { return a.Ledger.Decisions }),
+		times("commit-time", "time to decide a two-phase commit", lengths(func(a account) []protocol.Spell { return a.Ledger.Decisions }),
 			"The time from the first prepare until the commit is on the coordinator's disk, when the client is answered: the mean, or a percentile. Transactions on one shard do not count."),
-		times("completion-time", "time to complete a two-phase commit in SYSTEM", lengths(func(a account) []protocol.Spell { return a.Ledger.Rounds }),
+		times("completion-time", "time to complete a two-phase commit", lengths(func(a account) []protocol.Spell { return a.Ledger.Rounds }),
 			"The time from the first prepare until all shards have acknowledged the commit: the mean, or a percentile. It leaves out transactions whose coordinator crashed meanwhile."),
 		{Name: "blocked", Args: plain, Unit: experiments.Share, Whole: true, Evaluate: blocked,
-			Clause: "a transaction of SYSTEM was in doubt without its coordinator for VALUE of the time WHEN", Label: "time in which SYSTEM has a blocked transaction WHEN", Example: "blocked(db, during crash)",
+			Clause: "a transaction of SYSTEM was in doubt without its coordinator for VALUE of the time WHEN", Label: "time in which SYSTEM has a blocked transaction WHEN",
+			Title: "time with a blocked transaction", Example: "blocked(db, during crash)",
 			Doc: "The share of the time in which some transaction is in doubt while its coordinator is down or paused. Its keys can be neither read nor written then."},
 		{Name: "doubtful", Args: plain, Unit: experiments.PerOperation, Counts: "transactions", Whole: true, Evaluate: doubtful,
-			Clause: "on average VALUE transactions of SYSTEM were in doubt WHEN", Label: "transactions of SYSTEM in doubt WHEN", Example: "doubtful(db, during crash)",
+			Clause: "on average VALUE transactions of SYSTEM were in doubt WHEN", Label: "transactions of SYSTEM in doubt WHEN",
+			Title: "transactions in doubt", Example: "doubtful(db, during crash)",
 			Doc: "How many transactions are in doubt at some shard, on average over time."},
 		{Name: "forced-writes", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Whole: true, Evaluate: forced,
-			Clause: "a transaction of SYSTEM took VALUE forced writes", Label: "forced writes per transaction of SYSTEM", Example: "forced-writes(db)",
+			Clause: "a transaction of SYSTEM took VALUE forced writes", Label: "forced writes per transaction of SYSTEM",
+			Title: "forced writes per transaction", Example: "forced-writes(db)",
 			Doc: "How many records of a transaction had to be durable before it could go on, at its coordinator and its shards together, in the whole run. " +
 				"A record counts once, however many replicas write it, and however many others share its sync."},
 	}
@@ -88,7 +96,7 @@ func ofCommits() []*experiments.Measure {
 func times(name, noun string, values judge.Waited, doc string) *experiments.Measure {
 	return &experiments.Measure{
 		Name: name, Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: values.Evaluate, Values: values.Values,
-		Clause: "the PERCENTILE " + noun + " WHEN was VALUE", Label: "PERCENTILE " + noun + " WHEN", Example: name + "(db, p99)", Doc: doc,
+		Clause: "the PERCENTILE " + noun + " in SYSTEM WHEN was VALUE", Label: "PERCENTILE " + noun + " in SYSTEM WHEN", Title: "PERCENTILE " + noun, Example: name + "(db, p99)", Doc: doc,
 	}
 }
 

@@ -35,6 +35,7 @@ func Kind() *experiments.System {
 			Name: "duplicates", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "tickets", Whole: true, Histories: true, Evaluate: duplicates,
 			Clause:  "the system SYSTEM handed out VALUE tickets a second time",
 			Label:   "tickets that SYSTEM handed out a second time",
+			Title:   "tickets handed out a second time",
 			Example: "duplicates(office)",
 			Doc:     "How many clients got a ticket that another client already had.",
 		}, judge.LostMeasure("tickets", "A ticket is lost if the disk of the lock server (`keeper`) no longer records that it was issued.")},

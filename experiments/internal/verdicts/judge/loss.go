@@ -106,6 +106,7 @@ func LostMeasure(things, doc string) *experiments.Measure {
 		Unit: experiments.Count, Counts: things, Whole: true, Histories: true, ByKeys: true,
 		Clause:  "the system SYSTEM lost VALUE " + things + " that it had acknowledged",
 		Label:   "acknowledged " + things + " that SYSTEM lost",
+		Title:   "acknowledged " + things + " lost",
 		Example: "lost(store)",
 		Doc: "How many acknowledged " + things + " were lost. " + doc + " Data on the disk of a machine that is down is not lost. " +
 			"Only definite losses are counted. If there are none, but the outcome depends on a damaged disk or on the next election, the number is unknown.",
