@@ -10,5 +10,5 @@ import (
 func ExampleWritten() {
 	in, _ := intro.Written(systems.Builtin().System("service"))
 	fmt.Println(in.Keys[0].Name+":", intro.Gist(in.Keys[0]))
-	// Output: machines: number of machines, which are all alike
+	// Output: machines: number of identical machines
 }
