@@ -14,15 +14,18 @@ import (
 // title; nil if there is none, or if its expectations differ, because they are then those
 // of whoever changed it.
 func fromShipped(file *experiments.File, raw []byte, settings []string, reg *experiments.Registry) []document.Change {
-	shipped, ok := reg.Open(experiments.Lessons, strings.TrimSuffix(file.BaseName(), ".yaml"))
+	lesson := strings.TrimSuffix(file.BaseName(), ".yaml")
+	shipped, ok := reg.Open(experiments.Lessons, lesson)
 	if !ok || len(settings) == 0 && bytes.Equal(raw, shipped) {
 		return nil
 	}
 	original, err := File(file.Name, shipped, nil, reg)
-	if err != nil || original.Title != file.Title {
+	if err != nil || original.Title != file.Title && !isFormerWording(lesson, file.Tree.Get("title")) {
 		return nil
 	}
-	all := document.Differences(original.Tree, file.Tree)
+	all := slices.DeleteFunc(document.Differences(original.Tree, file.Tree), func(c document.Change) bool {
+		return (c.Path == "title" || c.Path == "conclusion") && isFormerWording(lesson, c.After)
+	})
 	part := func(c document.Change) string { key, _, _ := strings.Cut(c.Path, "."); return key }
 	if slices.ContainsFunc(all, func(c document.Change) bool { return part(c) == "expect" }) {
 		if !slices.ContainsFunc(all, func(c document.Change) bool { return part(c) == "conclusion" }) {

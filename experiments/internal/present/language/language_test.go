@@ -125,7 +125,7 @@ func TestConclusion(t *testing.T) {
 	if got := zh.Conclusion(r); !strings.HasPrefix(got, "旧的领导者平均接收了 "+number+" 次") {
 		t.Errorf("%s\nbecame %s", report.Conclusion(r), got)
 	}
-	if got := language.English.Conclusion(r); got != report.Conclusion(r) || !strings.HasPrefix(got, "The old leader") {
+	if got := language.English.Conclusion(r); got != report.Conclusion(r) || !strings.HasPrefix(got, "The isolated leader") {
 		t.Errorf("afterwards, English has %s", got)
 	}
 	r = execute(t, lesson(t, "raft", "faults.cut.for=0s", "measure.to=3s"), run.Options{Seed: 1, Replications: 2})

@@ -1,5 +1,5 @@
-title: A cold cache, and a store that cannot carry the load alone
-conclusion: "After a restart with an empty cache, {none: yield(users, after restart)} of the requests were answered in time. When requests for the same key shared one fetch, it was {single-flight: yield(users, after restart)}."
+title: A cold cache overloads the store behind it
+conclusion: 'After the cache restarted empty, {none: yield(users, after restart)} of requests succeeded in time. With one shared fetch per key ("single-flight"), {single-flight: yield(users, after restart)} did.'
 lesson: |
   In a surge, a cache gets 500 reads a second instead of 50. The store behind it
   can answer 100 a second, and that is enough, because about 94 % of the reads are

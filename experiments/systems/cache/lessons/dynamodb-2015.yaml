@@ -1,5 +1,5 @@
-title: "DynamoDB, 2015: a metadata service drowns in retries"
-conclusion: "After a short cut, even the servers that it had spared answered only {as-it-was: yield(others, after cut)} of their requests. With more capacity for metadata it was {capacity: yield(others, after cut)}."
+title: "DynamoDB, 2015: retries overload a metadata service"
+conclusion: 'After a short partition, even servers outside it served only {as-it-was: yield(others, after cut)} of requests ("as-it-was"). With a larger metadata service ("capacity"), they served {capacity: yield(others, after cut)}.'
 lesson: |
   A storage server of DynamoDB regularly asks a metadata service which partitions
   it holds: its membership. If the answer is late, the server stops serving and

@@ -1,5 +1,5 @@
-title: A cache near the users is fast. How old are its answers?
-conclusion: "At the edge a read took {ttl: latency(asia, p50, before cut)}, not {origin: latency(asia, p50, before cut)}, but {ttl: stale(asia, before cut)} were stale. Purges lowered that to {purge: stale(asia, before cut)}. While a cut stopped the purges, {purge: stale(asia, during cut)} were stale."
+title: A cache near the users is fast. How stale is it?
+conclusion: "An edge cache cut read latency to {ttl: latency(asia, p50, before cut)} from {origin: latency(asia, p50, before cut)}, but {ttl: stale(asia, before cut)} of reads were stale. With purges, {purge: stale(asia, before cut)} were stale, or {purge: stale(asia, during cut)} during a network partition."
 lesson: |
   A store in Europe, the origin, holds 20 pages. Editors change one page a second.
   Readers in America and Asia ask a cache in their own region, as with a content

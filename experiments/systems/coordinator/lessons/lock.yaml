@@ -1,5 +1,5 @@
 title: A client pauses while it holds a lock. Is the data safe?
-conclusion: "A paused worker lost its lock and did not know. Its late write erased {no-token: amount(lost-update)} updates on average. With a fencing token, it erased {token: amount(lost-update)}."
+conclusion: "A paused worker did not notice that its lock had expired. Its late write erased {no-token: amount(lost-update)} updates on average. With a fencing token, it erased {token: amount(lost-update)}."
 lesson: |
   Three workers take turns with a lock from a coordinator, such as ZooKeeper. The
   holder reads a counter, works for about two seconds, and writes the counter plus

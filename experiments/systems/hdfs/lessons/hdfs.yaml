@@ -1,5 +1,5 @@
-title: A block rots, then a disk, a machine and a rack die
-conclusion: "A dead rack cost {two-racks: lost(fs)} blocks with copies on two racks, and {random: lost(fs)} with copies anywhere. With two racks, all copies were back after {two-racks: replication-time(fs, rack)}."
+title: HDFS loses a block, a disk, a machine and a rack
+conclusion: "A rack failure lost {two-racks: lost(fs)} blocks with replicas on two racks, and {random: lost(fs)} with random placement. With two racks, all blocks were fully replicated again after {two-racks: replication-time(fs, rack)}."
 lesson: |
   Twenty machines in four racks hold 150 files of 256 MB. Each file is cut into
   two blocks. This is the idea of RAID, over machines: any part may fail, because

@@ -1,5 +1,5 @@
 title: One disk, an array or a cluster. What is faster, and what survives?
-conclusion: "One disk gave {one-disk: throughput(store, before disk)} MB/s, an array {array: throughput(store, before disk)} MB/s and a cluster {cluster: throughput(store, before disk)} MB/s. With a dead machine, the array answered {array: yield(readers, during machine)} of the reads, and the cluster {cluster: yield(readers, during machine)}."
+conclusion: "One disk read {one-disk: throughput(store, before disk)} MB/s, an array {array: throughput(store, before disk)} MB/s and a cluster {cluster: throughput(store, before disk)} MB/s. With one machine down, {array: yield(readers, during machine)} of reads succeeded on the array and {cluster: yield(readers, during machine)} on the cluster."
 lesson: |
   The same 60 readers fetch pieces of 16 KiB, as fast as they can. All disks move
   10 MB/s. That is a tenth of a real disk or less, which keeps the run short. After

@@ -1,5 +1,5 @@
-title: No answer came. Was the card charged?
-conclusion: "A blind retry charged {blind: repeat-rate(pay)} of the payments twice. With idempotency keys it was {keys: repeat-rate(pay)}, and with keys that expire too soon {expired: repeat-rate(pay)}."
+title: A payment times out. Was the card charged?
+conclusion: 'Retries without an idempotency key ("blind") charged {blind: repeat-rate(pay)} of payments twice. That share was {keys: repeat-rate(pay)} with keys, and {expired: repeat-rate(pay)} with keys that expired too soon.'
 lesson: |
   A payment takes 1 s on average, and the user gives it 3 s. One message in a
   hundred is lost. When no answer comes, the user cannot tell whether the request

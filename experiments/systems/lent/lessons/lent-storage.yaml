@@ -1,5 +1,5 @@
 title: A paid file system from everybody's spare disks
-conclusion: "With a code, audits and patient repairs, files were readable {patient: readable(pool)} of the time. A terabyte cost {patient: price(pool)} a month, but {eager: price(pool)} with eager repairs."
+conclusion: 'With erasure coding and delayed repair ("patient"), files were readable {patient: readable(pool)} of the time. A terabyte cost {patient: price(pool)} a month, or {eager: price(pool)} with immediate repair.'
 lesson: |
   How would you build a paid file system from the spare space of everybody's devices?
   Here 48 strangers lend theirs. Each is off for about 8 hours every night, somewhere

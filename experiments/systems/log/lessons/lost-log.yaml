@@ -1,5 +1,5 @@
-title: Acknowledged and gone
-conclusion: "With acks: all, a lone leader lost {all: lost(events)} confirmed records. With min-insync: 2 it lost {min-insync: lost(events)}, but confirmed only {min-insync: yield(users, during cut)} during the cut."
+title: Can Kafka lose acknowledged records?
+conclusion: "With acks: all, an isolated leader lost {all: lost(events)} acknowledged records. With min-insync: 2 it lost {min-insync: lost(events)}, but accepted only {min-insync: yield(users, during cut)} of writes during the partition."
 lesson: |
   A partition has three replicas. At 10 s its leader is cut off from both followers for
   15 s. They leave the in-sync set after 2 s, and the leader goes on alone. At 20 s it

@@ -1,5 +1,5 @@
 title: One slow machine holds up the whole job
-conclusion: "With one slow machine the job took {waiting: makespan(jobs)} instead of {healthy: makespan(jobs)}. Backups cut that to {backups: makespan(jobs)}, and {backups: wasted(jobs)} of the work was in vain."
+conclusion: "With one slow machine, the job took {waiting: makespan(jobs)} instead of {healthy: makespan(jobs)}. Backup tasks (speculative execution) reduced that to {backups: makespan(jobs)}, but wasted {backups: wasted(jobs)} of the work."
 lesson: |
   Eight machines sort 6 GB, in 48 maps and 8 reduces. One machine computes six
   times more slowly than the others. It is not dead: its heartbeats come on time.

@@ -1,5 +1,5 @@
-title: Words are counted while machines die
-conclusion: "Two machines died, and {count: amount(map-lost)} finished maps had to run again. The output was that of one sequential program."
+title: MapReduce counts words while machines fail
+conclusion: "Two machines failed, so {count: amount(map-lost)} finished map tasks had to run again. The output was still the same as that of a sequential program."
 lesson: |
   This job really computes. A text lies on six DataNodes in blocks of 64 bytes.
   Each map counts the words of the lines that begin in its block. Each reduce

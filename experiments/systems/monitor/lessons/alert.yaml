@@ -1,5 +1,5 @@
-title: Who is woken, and how soon?
-conclusion: "An alert on the burn rate paged after {burn-rate: time-to-page(prometheus, config)}, and slept through a blip. One that waits 10 minutes to be sure paged after {patient: time-to-page(prometheus, config)}."
+title: Which alert pages the operator, and how soon?
+conclusion: 'A burn-rate alert ignored a brief error spike, and paged {burn-rate: time-to-page(prometheus, config)} into the outage. An alert that waits for 10 minutes of errors ("patient") paged after {patient: time-to-page(prometheus, config)}.'
 lesson: |
   After 5 minutes the database stands still for 4 s. Nobody should be woken for that.
   After 15 minutes a wrong configuration takes it down. That lasts until an operator

@@ -1,5 +1,5 @@
 title: Can three regions sell from one stock?
-conclusion: "Three primaries sold {shared: oversold(shop)} items too many. Divided stock oversold {escrow: oversold(shop)}, but turned away {escrow: turned-away(shop)} buyers while items were left."
+conclusion: 'Three primaries with a shared counter oversold {shared: oversold(shop)} items. With divided stock ("escrow") they oversold {escrow: oversold(shop)}, but rejected {escrow: turned-away(shop)} buyers while items were left.'
 lesson: |
   A shop has 300 items, and 600 buyers a second want one. Half of them are in
   Europe, a third in America and a sixth in Asia. A message between two regions

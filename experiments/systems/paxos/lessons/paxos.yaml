@@ -1,5 +1,5 @@
 title: Two proposers compete. Who gets a write through?
-conclusion: "Two proposers that outbid each other answered {duel: yield(east+west)} of the writes. With one leader for both, {leader: yield(east+west)} were answered."
+conclusion: 'With two proposers that kept preempting each other ("duel"), {duel: yield(east+west)} of writes succeeded. With a single leader, {leader: yield(east+west)} did.'
 lesson: |
   Paxos chooses a value in two phases. In phase 1 a proposer picks a ballot, and a
   majority promises to accept nothing from a lower one. In phase 2 it asks them to

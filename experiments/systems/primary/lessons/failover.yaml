@@ -1,4 +1,4 @@
-title: A primary dies, and its clients have to notice
+title: A primary crashes. How soon do clients fail over?
 conclusion: "A new primary was ready after {balancer: failover(store, crash, promotion)}. Users were served again after {balancer: rto(users, crash)} behind a load balancer, and after {dns: rto(users, crash)} with DNS."
 lesson: |
   A store has a primary and two backups. After 20 seconds the primary crashes, and

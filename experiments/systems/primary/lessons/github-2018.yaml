@@ -1,5 +1,5 @@
-title: "GitHub, 2018: a short cut moves the primary far away"
-conclusion: "The fail-over left {as-it-was: lost(db)} acknowledged writes behind, and a write then took {as-it-was: latency(app, p50, after cut)}. With GitHub's fix: {same-region: lost(db)} writes, and {same-region: latency(app, p50, after cut)}."
+title: "GitHub, 2018: a short partition moves the primary"
+conclusion: 'The failover ("as-it-was") lost {as-it-was: lost(db)} acknowledged writes, and writes then took {as-it-was: latency(app, p50, after cut)}. GitHub''s fix ("same-region") lost {same-region: lost(db)}, and writes took {same-region: latency(app, p50, after cut)}.'
 lesson: |
   On 21 October 2018, maintenance cut off GitHub's main data centre on the US
   East Coast for 43 seconds. Orchestrator, the program that manages its MySQL

@@ -1,5 +1,5 @@
-title: How long to wait before a silence means death
-conclusion: "A dead primary was noticed after {nfd-s: failover(store, crash, suspicion)}. That speed has a price: a live primary was mistaken for a dead one every {nfd-s: mtbf(mistake, before crash)}."
+title: How long should a heartbeat timeout be?
+conclusion: 'Chen''s failure detector ("nfd-s") noticed a crashed primary after {nfd-s: failover(store, crash, suspicion)}. But it also wrongly suspected a healthy primary once every {nfd-s: mtbf(mistake, before crash)}.'
 lesson: |
   A primary sends its backup a heartbeat every second. The network loses one
   heartbeat in a hundred and delays the others. When should the backup decide that

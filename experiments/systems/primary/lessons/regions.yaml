@@ -1,5 +1,5 @@
 title: One zone, three zones or three continents?
-conclusion: "A write took {one-zone: latency(app, p50, before region)} in one zone, {zones: latency(app, p50, before region)} in three zones and {continents: latency(app, p50, before region)} on three continents. Only the last survived the loss of a region, with {continents: yield(app, during region)} answered."
+conclusion: "A write took {one-zone: latency(app, p50, before region)} in one zone, {zones: latency(app, p50, before region)} across three zones and {continents: latency(app, p50, before region)} across three continents. Only the last survived a region outage ({continents: yield(app, during region)} availability)."
 lesson: |
   A zone is a data centre with its own power and network. A region is a few zones
   near each other. A store has a primary and two backups, and a write waits for one

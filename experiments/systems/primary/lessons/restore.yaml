@@ -1,5 +1,5 @@
 title: Replicas are not backups
-conclusion: "The replicas copied the deletion. A restore from daily snapshots lost {snapshots: rpo(db, oops)} of writes. One with the log lost {log: lost(db)} writes, and took {log: restore-time(db, oops)}."
+conclusion: "A deletion reached every replica. Restoring a daily snapshot lost {snapshots: rpo(db, oops)} of writes (RPO). A restore that replayed the log lost {log: lost(db)} writes and took {log: restore-time(db, oops)}."
 lesson: |
   A store has a primary and two more replicas. On the second day somebody drops
   its table. The primary obeys, and a few milliseconds later both replicas have

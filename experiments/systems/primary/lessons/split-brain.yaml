@@ -1,5 +1,5 @@
-title: Two primaries, and what keeps them apart
-conclusion: "Without a lease, {no-lease: stale(left+right)} of the reads were out of date. With neither a lease nor fencing, {no-fencing: lost(store)} acknowledged writes were lost. With both, neither happened."
+title: "Split brain: what leases and fencing prevent"
+conclusion: 'Without a lease, {no-lease: stale(left+right)} of reads were stale. With neither a lease nor fencing, {no-fencing: lost(store)} acknowledged writes were lost. With both ("safe"), neither happened.'
 lesson: |
   Site A has the primary, and site B has its two backups. After ten seconds the
   sites cannot reach each other for fifteen seconds. The backups at B no longer

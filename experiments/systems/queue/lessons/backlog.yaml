@@ -1,5 +1,5 @@
-title: A flash sale is accepted at once and written later
-conclusion: "Without a queue, {direct: yield(buyers, during sale)} of the orders in the sale were accepted in time. With one it was {queue: yield(buyers, during sale)}, but the database was up to {queue: sojourn(orders, p100)} behind."
+title: A queue absorbs the orders of a flash sale
+conclusion: 'Without a queue ("direct"), {direct: yield(buyers, during sale)} of orders were accepted in time during the sale. With a queue, {queue: yield(buyers, during sale)} were, but they reached the database up to {queue: sojourn(orders, p100)} later.'
 lesson: |
   A shop gets 20 orders a second, and its database can write 100. In a sale of
   10 s, 200 orders arrive each second. A buyer waits one second for an answer.

@@ -1,5 +1,5 @@
-title: A worker dies with a job in its hands
-conclusion: "The worker died with jobs in its hands. At-least-once repeated {at-least-once: repeated(jobs)} of them and lost {at-least-once: lost(jobs)}; at-most-once lost {at-most-once: lost(jobs)}."
+title: A worker crashes with jobs in progress
+conclusion: "When the worker crashed, at-least-once delivery repeated {at-least-once: repeated(jobs)} jobs and lost {at-least-once: lost(jobs)}. At-most-once delivery lost {at-most-once: lost(jobs)} jobs."
 lesson: |
   Users hand in jobs, and a queue passes them on to a worker. After 20 s the
   worker's process dies. It is back 10 s later. The jobs that wait are safe on the

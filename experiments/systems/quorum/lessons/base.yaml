@@ -1,5 +1,5 @@
-title: After a cut, when do the copies agree again?
-conclusion: "A cut left {nothing: unrepaired(store)} keys with copies that differed. Hints repaired all in {hints: convergence(store, cut)}. Read repair missed {read-repair: unrepaired(store)}, because nobody read them."
+title: After a partition, when do the replicas converge?
+conclusion: "A partition left {nothing: unrepaired(store)} keys with divergent replicas. Hinted handoff repaired all of them in {hints: convergence(store, cut)}. Read repair missed {read-repair: unrepaired(store)} keys, because no client read them."
 lesson: |
   BASE stands for basically available, soft state, eventually consistent. The
   store keeps answering, its copies may differ, and they should agree in the end.

@@ -1,5 +1,5 @@
-title: What do partitions cost in a year, in answers or in stale reads?
-conclusion: "With frequent partitions, QUORUM answered {quorum: yield(east+west)}. ONE answered {one: yield(east+west)}, but {one: stale(east+west)} of its reads were stale. For real rates: nines sweep cap-year --year"
+title: "A year of partitions: downtime or stale reads?"
+conclusion: "With frequent partitions, availability was {quorum: yield(east+west)} at QUORUM and {one: yield(east+west)} at ONE, where {one: stale(east+west)} of reads were stale. For real rates: nines sweep cap-year --year"
 lesson: |
   Cassandra keeps three copies of each key: two in the east, one in the west.
   Each site has half of the clients. During a partition, QUORUM fails all requests

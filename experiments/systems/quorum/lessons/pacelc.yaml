@@ -1,5 +1,5 @@
 title: Nothing is broken. What does a fresh read cost?
-conclusion: "Asking one copy took {n3-r1-w1: latency(users, reads)}, but {n3-r1-w1: stale(users)} of the reads were outdated. Asking a majority took {n3-r2-w2: latency(users, reads)}, and {n3-r2-w2: stale(users)} were outdated."
+conclusion: "Reading one replica took {n3-r1-w1: latency(users, reads)}, but {n3-r1-w1: stale(users)} of reads were stale. With majority reads and writes, a read took {n3-r2-w2: latency(users, reads)}, and {n3-r2-w2: stale(users)} were stale."
 lesson: |
   The CAP theorem is about partitions. PACELC (Abadi 2012) adds the other days:
   if there is a partition (P), choose availability (A) or consistency (C); else

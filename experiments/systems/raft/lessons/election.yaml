@@ -1,5 +1,5 @@
-title: The leader dies. How long does nobody lead?
-conclusion: "With random time-outs of 150 to 300 ms, nobody led for {usual: recovery(no-leader)}. With nearly equal ones, the votes split, and it took {nearly-equal: recovery(no-leader)}."
+title: The leader crashes. How long does the election take?
+conclusion: 'With election timeouts of 150 to 300 ms ("usual"), there was no leader for {usual: recovery(no-leader)}. Nearly equal timeouts caused split votes, and raised that to {nearly-equal: recovery(no-leader)}.'
 lesson: |
   The leader of a Raft group sends heartbeats. A member that hears none until its
   time-out becomes a candidate and asks for votes. Each member has one vote in a

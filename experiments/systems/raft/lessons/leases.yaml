@@ -1,5 +1,5 @@
-title: May a leader answer reads without asking anybody?
-conclusion: "A lease sped up reads from {index: latency(readers, p50, before cut)} to {lease: latency(readers, p50, before cut)}. But with a slow clock, a deposed leader kept answering: {slow-clock: stale(readers)} of all its answers were stale."
+title: Can a leader serve reads without a quorum?
+conclusion: "A lease reduced read latency from {index: latency(readers, p50, before cut)} to {lease: latency(readers, p50, before cut)}. But with a slow clock, the leader kept serving after it was replaced, and {slow-clock: stale(readers)} of reads were stale."
 lesson: |
   A leader may have been replaced without knowing it. If it then answers a read from
   its own data, it misses the writes of its successor.

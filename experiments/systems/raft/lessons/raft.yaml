@@ -1,5 +1,5 @@
 title: A leader is cut off. What becomes of its writes?
-conclusion: "The old leader took {basic: amount(overwrite)} writes that it could not commit. The new leader overwrote them all, but no acknowledged write was lost."
+conclusion: "The isolated leader appended {basic: amount(overwrite)} writes that it could not commit. The new leader overwrote them all, but no acknowledged write was lost."
 lesson: |
   A Raft leader appends each write to its log and sends it to the followers. When
   a majority has the entry, it is committed. Only then does the client get an answer.

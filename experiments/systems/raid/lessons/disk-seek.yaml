@@ -1,5 +1,5 @@
-title: The arm of a disk
-conclusion: "A hard disk read {random: throughput(drive)} MB a second in small pieces from random places, and {sequential: throughput(drive)} MB a second from one end to the other."
+title: Why are random reads slow on a hard disk?
+conclusion: "A hard disk delivered {random: throughput(drive)} MB per second with small random reads, and {sequential: throughput(drive)} MB per second with sequential reads."
 lesson: |
   A disk has an arm and a platter. Before it can read, the arm must move to the
   track (5.5 ms from one random place to another), and the platter must turn until

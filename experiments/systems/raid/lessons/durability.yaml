@@ -1,5 +1,5 @@
-title: The same overhead, ever more nines
-conclusion: "With 2 data disks + 1 parity disk in each group, the chance of a loss was {raid-5: P(loss)}. At the same cost, it was {raid-6: P(loss)} with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
+title: "Wider erasure codes: more durable at the same cost"
+conclusion: "The chance of data loss in a year was {raid-5: P(loss)} with 2 data disks + 1 parity disk per group. At the same cost, it was {raid-6: P(loss)} with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
 lesson: |
   Twenty-four disks are full of data, and the data must survive a year in which
   disks fail. These disks live only 3,000 hours, a hundred times less than real

@@ -1,5 +1,5 @@
 title: Does a parity disk wear out first?
-conclusion: "The busiest of five disks got {raid-4: busiest(twin)} of the work on RAID 4, and wore out. On RAID 5 it got {raid-5: busiest(twin)}, and lasted."
+conclusion: "On RAID 4, the parity disk did {raid-4: busiest(twin)} of the work of five disks, and wore out. On RAID 5, the busiest disk did {raid-5: busiest(twin)}, and did not wear out."
 lesson: |
   An SSD takes only so many bytes in its life. Here each of five disks is worn out
   after 2 MiB. Clients write about 1,000 blocks of 4 KiB in ten seconds. Then a data

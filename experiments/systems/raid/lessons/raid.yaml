@@ -1,5 +1,5 @@
-title: The table of the textbooks, measured
-conclusion: "A small write took {raid-10: ios(array, writes, before dead)} disk requests on RAID 10, {raid-5: ios(array, writes, before dead)} on RAID 5 and {raid-6: ios(array, writes, before dead)} on RAID 6. A dead disk cost data on RAID 0 alone."
+title: What does each RAID level cost, and what does it survive?
+conclusion: "A small write took {raid-10: ios(array, writes, before dead)} disk requests on RAID 10, {raid-5: ios(array, writes, before dead)} on RAID 5 and {raid-6: ios(array, writes, before dead)} on RAID 6. Only RAID 0 lost data when a disk failed."
 lesson: |
   Here are seven ways to use six disks. For the first five seconds all disks work.
   In that time, the disk requests for each request to the array match the table in

@@ -1,5 +1,5 @@
-title: One cut, three ways to keep a value
-conclusion: "On a cut's small side, a store that needs a majority (abd) answered {abd: yield(left, during cut)}. A store that needs one machine answered {one: yield(left, during cut)}, but {one: stale(left, during cut)} of its reads were outdated."
+title: "CAP: consistency or availability during a partition"
+conclusion: 'On the minority side of a partition, a majority quorum ("abd") served {abd: yield(left, during cut)} of requests. A single replica ("one") served {one: yield(left, during cut)}, but {one: stale(left, during cut)} of reads were stale.'
 lesson: |
   Five machines keep the same keys: two at site A, three at site B. A run lasts a
   minute. For twenty seconds of it, the sites cannot reach each other. This is

@@ -1,5 +1,5 @@
 title: Do users see their own writes?
-conclusion: "A read from a nearby backup took {backups: latency(b, reads)} instead of {primary: latency(b, reads)}. But users missed their own writes: that guarantee was {backups: read-your-writes(store)}."
+conclusion: 'A read took {backups: latency(b, reads)} from a nearby standby ("backups") and {primary: latency(b, reads)} from the primary. But standbys lag behind, so read-your-writes was {backups: read-your-writes(store)}.'
 lesson: |
   Three sites have one replica each. A read from the nearest replica is fast, but
   it may be out of date. Such a store can still give each user some guarantees.

@@ -1,6 +1,5 @@
-title: The autoscaler comes late
-conclusion: "When the load rose fivefold, an autoscaler served {autoscaled: yield(users, during surge)} of it, for {autoscaled: machine-hours(web)} machine-hours.
-  Enough pods all the time served {many: yield(users, during surge)}, for {many: machine-hours(web)}."
+title: Can an autoscaler keep up with a traffic spike?
+conclusion: 'In a fivefold traffic spike, autoscaled pods served {autoscaled: yield(users, during surge)} of requests and cost {autoscaled: machine-hours(web)} machine-hours. A fixed 15 pods ("many") served {many: yield(users, during surge)} and cost {many: machine-hours(web)}.'
 lesson: |
   Three pods serve a shop with two thirds of their CPU. Then the load rises fivefold for five minutes.
   A new pod needs 30 s to start.

@@ -1,5 +1,5 @@
-title: Five ways to choose a machine
-conclusion: "A request took {random: sojourn(pool)} where machines are chosen at random, {two-choices: sojourn(pool)} with the better of two, and {least-connections: sojourn(pool)} with the least busy of all."
+title: Five load-balancing algorithms compared
+conclusion: "The mean response time was {random: sojourn(pool)} with a random machine, {two-choices: sojourn(pool)} with the less busy of two, and {least-connections: sojourn(pool)} with the least busy of all."
 lesson: |
   There are ten machines with one core each. A request takes 10 ms on average,
   with an exponential distribution. A balancer decides which machine gets which

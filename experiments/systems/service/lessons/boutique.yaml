@@ -1,7 +1,5 @@
 title: Eleven services in three zones, and one Redis
-conclusion: "When the zone of its only Redis failed, the shop answered
-  {single: yield(users, during zone)} of its requests. With a replicated Redis it answered
-  {replicated: yield(users, during zone)}."
+conclusion: "When the zone of its single Redis failed, the shop served {single: yield(users, during zone)} of requests. With Redis replicated over three zones, it served {replicated: yield(users, during zone)}."
 lesson: |
   Google's Online Boutique (github.com/GoogleCloudPlatform/microservices-demo) has ten
   services and a Redis for the carts. The calls follow its source; times and rates are guesses.

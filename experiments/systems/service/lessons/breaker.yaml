@@ -1,5 +1,5 @@
 title: What a circuit breaker does, call by call
-conclusion: "Without a breaker, {none: calls(users, failed)} calls waited for a dead service in vain. With one, {resilience4j: calls(users, failed)} did, and the others were refused at once."
+conclusion: 'Without a circuit breaker, {none: calls(users, failed)} calls timed out during an outage. With one ("resilience4j"), {resilience4j: calls(users, failed)} timed out, and the others were rejected immediately.'
 lesson: |
   A client calls a dependency every 10 ms. The dependency is dead from second 100
   to second 400 of a run of ten minutes. Nothing here is random, so you can check

@@ -1,6 +1,5 @@
 title: New pods get no traffic
-conclusion: "After the autoscaler had added pods, lasting connections still served only {lasting: yield(users, during later)} of the requests.
-  With a maximum age they served {max-age: yield(users, during later)}."
+conclusion: 'After the autoscaler added pods, only {lasting: yield(users, during later)} of requests succeeded over long-lived connections ("lasting"). With a maximum connection age, {max-age: yield(users, during later)} did.'
 lesson: |
   Two gateways call two pods over gRPC. A pod is good for 50 requests a second. Then the load rises
   to 150 a second, and the autoscaler adds pods. The table is of the last minute.

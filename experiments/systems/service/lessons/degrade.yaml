@@ -1,5 +1,5 @@
-title: Reviews off, so that orders go on
-conclusion: "In a sale, {none: yield(users, order, during sale)} of the orders got through. With the reviews switched off, {degrade: yield(users, order, during sale)} did, and pages had {degrade: harvest(users, page, during sale)} of their data."
+title: "Graceful degradation: skip reviews to keep taking orders"
+conclusion: 'During a sale, {none: yield(users, order, during sale)} of orders succeeded. When the shop skipped its optional reviews ("degrade"), {degrade: yield(users, order, during sale)} succeeded, and pages had {degrade: harvest(users, page, during sale)} of their data.'
 lesson: |
   A shop shows pages and takes orders, with the same 10 threads. A page asks the
   catalogue for 20 ms and the reviews for 150 ms. An order asks payment for 50 ms.

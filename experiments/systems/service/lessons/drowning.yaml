@@ -1,5 +1,5 @@
-title: A chain of services that drowns
-conclusion: "One slow, optional service took the whole shop down: {none: yield(users, during limp)} of the requests were answered in time. With a shorter time-out it was {short: yield(users, during limp)}."
+title: A slow dependency causes a cascading failure
+conclusion: 'One slow, optional service took the whole shop down: {none: yield(users, during limp)} of requests succeeded in time. With a shorter timeout ("short"), {short: yield(users, during limp)} did.'
 lesson: |
   Three services form a chain: the front asks the cart, and the cart asks payment.
   Payment is not even necessary. Without it, the cart answers "pay on delivery".

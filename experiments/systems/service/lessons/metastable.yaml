@@ -1,5 +1,5 @@
-title: A short trigger, a permanent collapse
-conclusion: "After a short slowdown was over, {none: yield(users, after trigger)} of the requests were answered in time, because clients sent each one {none: amplification(users, after trigger)} times. Without retries it was {no-retries: yield(users, after trigger)}."
+title: A retry storm turns a slowdown into a lasting outage
+conclusion: "After a short slowdown had ended, {none: yield(users, after trigger)} of requests succeeded in time, because clients sent each request {none: amplification(users, after trigger)} times. Without retries, {no-retries: yield(users, after trigger)} succeeded."
 lesson: |
   A server with a queue needs 10 ms for a request, and gets 38 requests a second.
   It is busy for 38 % of the time, and everybody is happy. At second 60 it becomes

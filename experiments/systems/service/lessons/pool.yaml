@@ -1,6 +1,5 @@
-title: More pods exhaust the database
-conclusion: "Two pods served {two: yield(users)} of the requests, and five only {five: yield(users)}, because their pools filled the database.
-  Five with smaller pools served {small-pools: yield(users)}."
+title: More pods exhaust the database's connections
+conclusion: "Two pods served {two: yield(users)} of requests. Five served only {five: yield(users)}, because their pools hit the database's connection limit. Five with smaller pools served {small-pools: yield(users)}."
 lesson: |
   The database takes 100 connections. Each pod has a pool of up to 40, which grows as needed. On a
   calm day about ten queries run at a time. Then, for four seconds, queries take 20 times as long.

@@ -1,6 +1,5 @@
-title: A probe that heals, and one that restarts everything
-conclusion: "After its database had been slow, a shop answered {shallow: yield(users, after trouble)} of its requests.
-  With a liveness probe that asks the database, it answered {deep: yield(users, after trouble)}."
+title: When does a liveness probe make an outage worse?
+conclusion: 'After a database slowdown ended, {shallow: yield(users, after trouble)} of requests succeeded. A liveness probe that queries the database ("deep") restarted every pod, so only {deep: yield(users, after trouble)} did.'
 lesson: |
   Four pods call a database. A process needs 40 s to start, and a startup probe gives it that time.
 

@@ -1,5 +1,5 @@
-title: One client asks too much
-conclusion: "During a flood, a limit for all served {total: yield(users, during attack)} of the users' requests. A limit for each user served {per-user: yield(users, during attack)}."
+title: One client floods a service. Does a rate limit help?
+conclusion: 'During a flood, {total: yield(users, during attack)} of legitimate requests succeeded with one rate limit shared by all clients ("total"). With a limit per client ("per-user"), {per-user: yield(users, during attack)} did.'
 lesson: |
   A service can do 100 requests a second, and its users need 50. For 20 seconds a
   single client sends 200 more.

@@ -1,6 +1,5 @@
 title: A bad version is released
-conclusion: "After a bad version was rolled out, {rolling: yield(users, during v2)} of the requests were answered.
-  With a canary, {canary: yield(users, during v2)} were."
+conclusion: "With a rolling update to a bad version, {rolling: yield(users, during v2)} of requests succeeded. With a canary release, {canary: yield(users, during v2)} did."
 lesson: |
   Ten pods serve a shop. A new version needs 20 s to start, and fails three requests in ten.
   It passes every probe, because a probe only asks whether the process is there.

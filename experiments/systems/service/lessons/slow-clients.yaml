@@ -1,5 +1,5 @@
 title: A few slow clients take all threads
-conclusion: "Ten slow requests a second left {none: yield(users)} of the users' requests answered. With a header time-out of 10 s it was {timeout: yield(users)}."
+conclusion: "An attacker's ten slow requests per second held so many threads that only {none: yield(users)} of legitimate requests succeeded. With a header timeout of 10 s, {timeout: yield(users)} did."
 lesson: |
   A server has 200 threads, one for each connection, and no queue. Its users keep
   50 of them busy. An attacker opens ten connections a second, and takes 30 s to

@@ -1,5 +1,5 @@
 title: Web servers, a database, and a zone that fails
-conclusion: "When a zone failed, a shop that was entirely in that zone answered {one-zone: yield(users, during power-cut)} of its requests. A shop that was spread over three zones answered {both-spread: yield(users, during power-cut)}."
+conclusion: 'During a zone outage, a shop that ran only in that zone served {one-zone: yield(users, during power-cut)} of requests. With web servers and database in three zones ("both-spread"), it served {both-spread: yield(users, during power-cut)}.'
 lesson: |
   A shop in the cloud has three tiers: load balancers, three web servers, and a
   database with a primary and two backups. The cloud has three zones, which are

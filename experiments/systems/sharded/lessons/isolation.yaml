@@ -1,5 +1,5 @@
 title: What does each level of isolation prevent?
-conclusion: "Read committed lost one of two updates. Snapshot prevented that, but let both doctors go off call. Only serializable prevented both, each by an abort."
+conclusion: 'Read committed allowed a lost update ("counter"). Snapshot isolation prevented that, but allowed write skew ("doctors"). Only serializable prevented both.'
 lesson: |
   Two pairs of transactions run step by step, at three levels. r1(x) means that
   transaction 1 reads x, w1 that it writes, and c1 that it commits.

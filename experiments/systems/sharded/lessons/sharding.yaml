@@ -1,5 +1,5 @@
 title: What do more shards buy, and what do they cost?
-conclusion: "Sixteen shards served {sixteen: goodput(even)} reads a second, or {sixteen: goodput(skewed)} with a hot key; one served {one: goodput(even)}. But more transactions met an outage: {sixteen: yield(wide)} succeeded, and with one shard {one: yield(wide)}."
+conclusion: "Sixteen shards served {sixteen: goodput(even)} reads/s ({sixteen: goodput(skewed)} with a hot key), and one shard {one: goodput(even)}. But with outages, {sixteen: yield(wide)} of transactions succeeded on sixteen shards, and {one: yield(wide)} on one."
 lesson: |
   Three stores have 1, 4 or 16 shards each.
 

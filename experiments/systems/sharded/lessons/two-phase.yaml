@@ -1,5 +1,5 @@
-title: The coordinator dies. Who waits, and how long?
-conclusion: "With its coordinator dead, a transfer locked its account for {single: in-doubt(db, p100)}, and nobody could read it. A replicated coordinator freed it after {replicated: in-doubt(db, p100)}."
+title: Two-phase commit blocks when its coordinator crashes
+conclusion: "When its single coordinator crashed, a transfer kept an account locked and unreadable for {single: in-doubt(db, p100)}. A replicated coordinator released the lock after {replicated: in-doubt(db, p100)}."
 lesson: |
   A transfer writes one account on each of two shards. Its coordinator asks both to
   prepare. They force that to disk and vote yes. Then the coordinator crashes for 10 s.

@@ -1,5 +1,5 @@
 title: The fault that nobody thought of
-conclusion: "The lock passed its test, a crash, with {tested: duplicates(office)} duplicate tickets. But a clerk that paused with the lock caused {paused: duplicates(office)}. With a fencing token it caused {fenced: duplicates(office)}."
+conclusion: 'When the lock holder crashed ("tested"), {tested: duplicates(office)} tickets were issued twice. When it paused instead, the count was {paused: duplicates(office)}. With a fencing token, it was {fenced: duplicates(office)}.'
 lesson: |
   Two clerks hand out numbered tickets. A clerk takes a lock, reads the last
   number, and stores the next one. The lock is a lease: it runs out after 200 ms,
