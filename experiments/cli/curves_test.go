@@ -127,7 +127,7 @@ func TestCurvesOpen(t *testing.T) {
 	nines(cli.Met, "explain ./y", "axes of the study are ignored", "sweep --year")
 	nines(cli.Met, "explain ./out --point 1", "99.9% is missed", "times a year")
 	nines(cli.Met, "explain ./out --point 5", "more than 10 years")
-	nines(cli.Misused, "explain ./out --point 7", "6 points")
+	nines(cli.Misused, "explain ./out --point 7", "6 configurations")
 	nines(cli.Misused, "explain ./out --variant twp", "did you mean two")
 	nines(cli.Met, "plot out --figure 1 --format pdf -o paper", ".pdf")
 	nines(cli.Met, "plot out --title Lifetimes --name one=solo -o paper")
@@ -138,14 +138,14 @@ func TestCurvesOpen(t *testing.T) {
 	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") || !strings.Contains(svg, ">SLO<") {
 		t.Error("the figure has a title, or keeps the name of its reference or its goal")
 	}
-	if _, said := endsWith(t, cli.Met, systems.Builtin(), strings.Fields("plot out --name one=solo --name goal=SLO --name two=n=2 -o odd")...); said != "nines: nothing that is drawn is called two=n, so it is not renamed\n" {
+	if _, said := endsWith(t, cli.Met, systems.Builtin(), strings.Fields("plot out --name one=solo --name goal=SLO --name two=n=2 -o odd")...); said != "nines: nothing in the figures is called \"two=n\", so it is not renamed\n" {
 		t.Errorf("of a name that is in no figure it says %q", said)
 	}
 	if text := nines(cli.Met, "explain ./out --variant two", "two"); strings.Contains(text, "dead") {
 		t.Errorf("--variant shows another:\n%s", text)
 	}
 	nines(cli.Misused, "replay out", "scenario.yaml --year")
-	nines(cli.Met, "compare out out", "No difference", "refused")
+	nines(cli.Met, "compare out out", "No significant difference", "refused")
 	nines(cli.Met, "compare out:faults.wear.life=exponential(10d) out:faults.wear.life=exponential(100d)", "(B) has fewer minutes of downtime")
 	nines(cli.Met, "sweep s.yaml --set measure.to=1s -o runs", "use nines sweep --year")
 	nines(cli.Misused, "compare runs out:one", "make both with sweep --year")
