@@ -171,7 +171,7 @@ func (p *picture) add(s sheet, figure plots.Figure) {
 	title, caption, _ := p.heading(s)
 	alt := s.title
 	if named := joined(s.lines, ", "); named != "" {
-		alt += ". Series: " + named
+		alt += "; series: " + named
 	}
 	figure, p.isDrawn = Captioned(p.worded(figure), p.Labels), true
 	p.drawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: strings.TrimSpace(alt + ". " + caption), Figure: figure})

@@ -60,8 +60,8 @@ func TestAnUntestedGoalGetsNoTick(t *testing.T) {
 	wantCounts(t, pageOfOneService(t, "expect=[yield(users) >= 99.99%]"), map[string]int{weak: 1, "✓": 0, "There are too few requests.": 1})
 
 	text := pageOfOneService(t, "faults={wear: {crash: web, mtbf: 1y, mttr: 1h}, bug: {kill: web, mtbf: 1y, mttr: 1m}}")
-	wantCounts(t, text, map[string]int{weak: 1, "✓": 0, "A fault never struck.": 1})
-	if !strings.Contains(text, "own times of wear and bug,") {
+	wantCounts(t, text, map[string]int{weak: 1, "✓": 0, "A fault never occurred.": 1})
+	if !strings.Contains(text, "timing of &#34;wear&#34; and &#34;bug&#34; differs") {
 		t.Error("the caption does not name both faults in one sentence")
 	}
 }

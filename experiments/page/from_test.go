@@ -51,7 +51,7 @@ func made(t *testing.T) *page.Page {
 
 func TestFromTellsTheRunThatBreaksARule(t *testing.T) {
 	p := made(t)
-	if p.Diagram == nil || !strings.Contains(p.Diagram.Title, "not linearizable(store)") {
+	if p.Diagram == nil || !strings.Contains(p.Diagram.Title, "violates linearizable(store)") {
 		t.Errorf("no diagram of the violation: %+v", p.Diagram)
 	}
 	story := strings.Join(p.Story, "\n")
