@@ -124,8 +124,8 @@ func TestWrongEvents(t *testing.T) {
 		{"expect: ['mtbf(loss) > 3']\n", "write a duration such as 20h"},
 		{"expect: ['mtbf(left, loss) > 3s']\n", "but not both"},
 		{"expect: ['mtbf() > 3s']\n", "but not both"},
-		{"expect: ['recovery(loss, 2s) < 3s']\n", "leave them out with an event"},
-		{"expect: ['recovery(left, store) < 3s']\n", "leave out the system"},
+		{"expect: ['recovery(loss, 2s) < 3s']\n", "remove them when you measure an event"},
+		{"expect: ['recovery(left, store) < 3s']\n", "remove the system"},
 		{"expect: ['P(loss, other) = 0%']\nsystems: {store: {kind: memory}, other: {kind: register, protocol: lww}}\n", "other does not tell of loss"},
 		{"expect: ['mtbf(loss) > 3s']\nmeasure: {run: steady, to: 60s}\n", "say how long it is"},
 	} {

@@ -70,7 +70,7 @@ func TestSameWeatherTakesFewerRuns(t *testing.T) {
 	if d := own.Points[0].Measures[0].Difference; own.Paired || d.Significant() || d.Difference.Low > 0.002 || d.Difference.High < 0.002 {
 		t.Errorf("eighty runs under other weather say %v", d)
 	}
-	if notes := strings.Join(own.Notes(), " "); !strings.Contains(notes, "Unpaired, n = 80 and 80") || !strings.Contains(notes, "different ones") {
+	if notes := strings.Join(own.Notes(), " "); !strings.Contains(notes, "Unpaired, n = 80 and 80") || !strings.Contains(notes, "The scenarios differ") {
 		t.Errorf("it notes %s", notes)
 	}
 }

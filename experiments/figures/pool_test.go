@@ -176,7 +176,7 @@ figures: [{kind: timeline, y: yield(left), by: variant}]
 	p.draw()
 	line := p.drawn[0].Figure.(plots.Timeline)
 	want := []plots.Band{{Name: "cut (short, also)", From: time.Second, To: 2 * time.Second}, {Name: "cut (long)", From: time.Second, To: 3 * time.Second}}
-	if !reflect.DeepEqual(line.Bands, want) || !strings.Contains(line.Caption, "There is no cut in none.") {
+	if !reflect.DeepEqual(line.Bands, want) || !strings.Contains(line.Caption, "There is no fault \"cut\" in \"none\".") {
 		t.Errorf("shaded is %v, said is %q", line.Bands, line.Caption)
 	}
 }

@@ -202,7 +202,7 @@ study: {replications: 1001}
 	if exact.First != exact.Last || window.First != 1 || at < window.First || at > window.Last {
 		t.Errorf("event %d differs; what is found is %+v, and of the run before %+v", at, window, exact)
 	}
-	if text := parted[1].String(); !strings.HasPrefix(text, "replication 1000 ") || parted[1].What() != "" || parted[1].Known {
+	if text := parted[1].String(); !strings.HasPrefix(text, "run 1000 ") || parted[1].What() != "" || parted[1].Known {
 		t.Errorf("what is said is %s; %s", text, parted[1].What())
 	}
 }

@@ -83,7 +83,7 @@ func TestMeasuresAreTranslated(t *testing.T) {
 	for text, want := range map[string][2]string{
 		"yield(left, during cut)":              {"Availability for requests from \"left\" during \"cut\"", "cut 期间，left 的请求可用性"},
 		"linearizable(store)":                  {"Runs that violate linearizable(store)", "违反 linearizable(store) 的运行比例"},
-		"count(read-repair, store, after cut)": {"Bursts of read repairs in store after cut", "cut 之后，store 中“读修复”的次数"},
+		"count(read-repair, store, after cut)": {"Bursts of read repairs in \"store\" after \"cut\"", "cut 之后，store 中“读修复”的次数"},
 	} {
 		if titles[text] != want {
 			t.Errorf("%s is %q, want %q", text, titles[text], want)
