@@ -2,27 +2,26 @@ title: A cold cache overloads the store behind it
 conclusion: 'After the cache restarted empty, {none: yield(users, after restart)} of requests succeeded in time. With one shared fetch per key ("single-flight"), {single-flight: yield(users, after restart)} did.'
 lesson: |
   In a surge, a cache gets 500 reads a second instead of 50. The store behind it
-  can answer 100 a second, and that is enough, because about 94 % of the reads are
-  answered from memory. Then the cache crashes. Two seconds later it is back, and
-  its memory is empty.
+  can serve 100 a second, and that is enough, because about 94% of the reads are
+  cache hits. Then the cache crashes. Two seconds later it is back, and its memory
+  is empty.
 
-  none           the store gets five times what it can do. Within a second its
-                 queue is so long that every answer is too late. The user no
-                 longer waits for it, and neither does the cache, which therefore
-                 stores nothing. The values that it stored earlier expire within
-                 20 s. From then on almost nobody is answered, although every
-                 machine is up.
-  single-flight  all reads that miss a key wait for one request. The store is
-                 asked for a popular value once, and not by everybody who wants
-                 it.
-  bulkhead       the cache has at most 50 requests in progress, and refuses reads
-                 that need one more. The store does 50 requests in half a second,
-                 so that each answer comes in time and is kept.
-  cancel         the store drops requests whose sender no longer waits, and works
-                 for those who still do.
+  none           The store gets five times its capacity. Within a second its queue
+                 is so long that every response is too late. The user no longer
+                 waits for it, and neither does the cache, which therefore stores
+                 nothing. The values that it stored earlier expire within 20 s.
+                 From then on almost no request succeeds, although every machine
+                 is up.
+  single-flight  All reads that miss the same key share one fetch. The store gets
+                 one request for a popular key instead of a thundering herd.
+  bulkhead       The cache has at most 50 fetches in progress, and rejects reads
+                 that need another. The store completes 50 requests in half a
+                 second, so each response arrives in time and is cached.
+  cancel         The store drops requests whose caller has timed out, which leaves
+                 its capacity for the others.
 
-  A store that needs its cache to carry the load has to survive a cold start. Try
-  it before it happens.
+  A store that needs its cache to carry the load has to survive a cold start. Test
+  that before it happens in production.
 links: {default: 1ms}
 systems:
   cache: {kind: cache, calls: {db: {}}, ttl: 20s, jitter: 10s}
@@ -50,8 +49,8 @@ expect:
   bulkhead: ["yield(users, after restart) >= 90%"]
   cancel: ["yield(users, after restart) >= 90%"]
 figures:
-  - {kind: timeline, y: yield(users), by: variant, title: Who is answered in time}
-  - {kind: timeline, y: hit-rate(cache), by: variant, title: Reads that the cache answers}
+  - {kind: timeline, y: yield(users), by: variant, title: Requests that succeed in time}
+  - {kind: timeline, y: hit-rate(cache), by: variant, title: Cache hit ratio}
 labels:
   variants:
     none: No protection

@@ -1,40 +1,42 @@
 title: "DynamoDB, 2015: retries overload a metadata service"
 conclusion: 'After a short partition, even servers outside it served only {as-it-was: yield(others, after cut)} of requests ("as-it-was"). With a larger metadata service ("capacity"), they served {capacity: yield(others, after cut)}.'
 lesson: |
-  A storage server of DynamoDB regularly asks a metadata service which partitions
-  it holds: its membership. If the answer is late, the server stops serving and
-  asks again. In 2015 a new kind of index had made memberships much larger, and
-  answers came close to the time-out. On 20 September, at 2:19 PDT, a short
-  network fault made many servers ask at once. Answers came too late, and the
-  retries kept the service overloaded. Then servers that the fault had not
-  touched failed to renew as well. About 55 % of the customers' requests failed.
-  At 5:06 Amazon paused the requests for metadata, and could then add capacity.
-  By 7:10 the service was largely back.
+  A storage server of DynamoDB regularly asks a metadata service which table
+  partitions it holds: its membership. If the response is late, the server stops
+  serving and retries. In 2015 a new kind of index had made memberships much
+  larger, and response times came close to the timeout. On 20 September, at 2:19
+  PDT, a short network fault made many servers renew their membership at once.
+  Responses came too late, and the retries kept the service overloaded. Then
+  servers that the fault had not touched failed to renew as well. About 55% of the
+  customers' requests failed. At 5:06 Amazon paused the requests for metadata, and
+  could then add capacity. By 7:10 the service was largely back.
 
-  Here the memberships grow at second 20, and nobody notices. At second 60 half
-  of the servers are cut off from the metadata. The load "users" asks this half,
-  and "others" asks the rest. The last three variants are fixes that Amazon named.
+  Here the memberships grow at second 20, with no visible effect. At second 60 a
+  network partition separates half of the servers from the metadata service.
+  Workload "users" calls this half, and workload "others" calls the rest. The last
+  three variants are fixes that Amazon named.
 
-  as-it-was  The cut ends, and the overload stays. It spreads to all servers.
+  as-it-was  The partition ends, and the overload stays. It spreads to all
+             servers.
   capacity   The metadata service has four times the cores.
-  patient    Servers renew a third as often, and wait longer for the answer.
+  patient    Servers renew a third as often, and wait longer for the response.
   segments   Each half has a metadata service of its own, as large as the old one.
-             One half still drowns, but the other is safe.
+             One half is still overloaded, but the other is safe.
 
-  See that the same cut did no lasting harm while memberships were small:
+  See that the same partition has no lasting impact while memberships are small:
 
     nines run dynamodb-2015 --set faults.growth.factor=1
 
-  Or mend it in a way that is not in the report, with a short queue:
+  Or try a fix that is not in Amazon's report, a short queue:
 
     nines run dynamodb-2015 --set systems.metadata.queue=4
 
   Only the mechanism and the fixes are from the report. Every number in the
   scenario is ours. The fleet is scaled down to 80 servers, and hours to minutes.
-  A server is one key of a cache, and its membership is the cached value.
-  Requests start the renewals, and wait while their server has no membership.
-  All our memberships are about equally large, and in the end all requests fail,
-  not 55 %. The rescue by the operators is not modelled.
+  A server is modelled as one key of a cache, and its membership is the cached
+  value. Requests start the renewals, and wait while their server has no
+  membership. All our memberships are about equally large, and in the end all
+  requests fail, not 55%. The rescue by the operators is not modelled.
 
   Source: Amazon Web Services, "Summary of the Amazon DynamoDB Service Disruption
   and Related Impacts in the US-East Region", September 2015,
@@ -74,12 +76,12 @@ expect:
   patient: ["yield(users, after cut) >= 95%", "yield(others, after cut) >= 99%"]
   segments: ["yield(users, after cut) <= 25%", "yield(others, after cut) >= 99%"]
 figures:
-  - {kind: timeline, y: [yield(users), yield(others)], by: variant, title: "The cut hits the users' servers, and the others fall too"}
+  - {kind: timeline, y: [yield(users), yield(others)], by: variant, title: "The partition affects half of the servers, but all of them fail"}
 labels:
   variants:
     as-it-was: As it happened
     capacity: Four times the capacity
     patient: Fewer, patient renewals
     segments: Two metadata services
-  load: {users: users of the cut half, others: users of the other half}
+  load: {users: users of the cut-off half, others: users of the other half}
   faults: {growth: larger memberships, cut: partition}

@@ -2,26 +2,29 @@ title: A cache near the users is fast. How stale is it?
 conclusion: "An edge cache cut read latency to {ttl: latency(asia, p50, before cut)} from {origin: latency(asia, p50, before cut)}, but {ttl: stale(asia, before cut)} of reads were stale. With purges, {purge: stale(asia, before cut)} were stale, or {purge: stale(asia, during cut)} during a network partition."
 lesson: |
   A store in Europe, the origin, holds 20 pages. Editors change one page a second.
-  Readers in America and Asia ask a cache in their own region, as with a content
-  delivery network (CDN). For 20 seconds, Asia is cut off from the other regions.
+  Readers in America and Asia use a cache in their own region, as with a content
+  delivery network (CDN). For 20 seconds, a network partition separates Asia from
+  the other regions.
 
   origin      There is no cache. Each read crosses the world, and is fresh. During
-              the cut, nobody in Asia gets an answer.
+              the partition, all reads in Asia fail.
   ttl         The cache keeps a page for 5 to 10 seconds, its time to live. Most
               reads are fast, but a page can be that long out of date. During the
-              cut, the pages expire one by one, and then nobody gets an answer.
+              partition, the pages expire one by one, and then all reads fail.
   purge       After a write, all caches are told to forget the page. That takes a
-              moment, so a few reads are still stale. No purge crosses the cut.
-              Then only the time to live limits how old an answer is.
-  if-error    As purge, with stale-if-error: if the origin does not answer in time,
-              the cache serves the expired page. Most readers get an answer during
-              the cut, but they wait for the time-out, and more pages are stale.
-  revalidate  As purge, with stale-while-revalidate: the cache serves the expired
-              page at once, and fetches it in the background. The same readers get
-              an answer, and they do not wait.
+              moment, so a few reads are still stale. No purge crosses the
+              partition. Then only the time to live limits how stale a page is.
+  if-error    Like "purge", with stale-if-error: if the origin does not respond in
+              time, the cache serves the expired page. Most reads succeed during
+              the partition, but they wait for the timeout, and more pages are
+              stale.
+  revalidate  Like "purge", with stale-while-revalidate: the cache serves the
+              expired page at once, and fetches it in the background. The same
+              reads succeed, without the wait.
 
-  A purge makes stale answers rare, but it promises nothing. The limit is the time
-  to live plus the time for which an expired page may be served (RFC 5861).
+  A purge makes stale reads rare, but it guarantees nothing. The upper bound on
+  staleness is the time to live plus the time for which an expired page may be
+  served (RFC 5861).
 sites: {eu: 1, us: 1, ap: 1}
 links: {matrix: cloud-regions, local: "lognormal(2ms, 0.3)"}
 systems:
@@ -80,7 +83,7 @@ tour:
   - {at: start, after: 26872ms, open: cdn, follow: {load: editors, key: 13, then: 400ms},
      say: "An editor in Europe changes a page. Only with purges are the other caches told to drop their copies."}
   - {at: start, after: 27835ms, follow: {load: asia, key: 13},
-     say: "A user in Asia reads that page. The cached copy is fast but stale, while the purged cache must ask the origin."}
+     say: "A user in Asia reads that page. The cached copy is fast but stale, while the purged cache must fetch it from the origin."}
   - {at: start, after: 31500ms, open: cdn, point: keys in each cache,
      say: "Without purges, a changed page stays in the caches until its time to live is over. With purges, stale copies are rare."}
   - {at: cut, after: 3s, variant: purge, open: cdn, point: [ap, keys in each cache],
@@ -89,9 +92,9 @@ tour:
      say: "All pages in Asia have expired, and the origin is out of reach. Now every read there fails."}
 challenge:
   task: >-
-    Keep Asia served through the partition: answer 80% of its reads, at a median
-    of 10 ms or less. Before the partition, at most 4% may be stale. The time to live
-    must stay as it is.
+    Keep Asia served through the partition: serve 80% of its reads, with a median
+    latency of 10 ms or less. Before the partition, at most 4% may be stale. The time
+    to live must stay as it is.
   variant: ttl
   may: [systems.cdn.purge, systems.cdn.stale-if-error, systems.cdn.stale-while-revalidate]
   replications: 6

@@ -5,10 +5,10 @@ lesson: |
   holder reads a counter, works for about two seconds, and writes the counter plus
   one. Then one holder freezes for 25 s, as in a long garbage collection.
 
-  The coordinator cannot tell a frozen worker from a dead one. After about 10 s it
-  expires the session, and the next worker gets the lock. Now two workers believe
-  that they hold it. The first one wakes up and writes. A check before the write
-  does not help, because a pause can come between the check and the write.
+  The coordinator cannot tell a frozen worker from a crashed one. After about 10 s
+  it expires the session, and the next worker gets the lock. Now two workers
+  believe that they hold it. The first one wakes up and writes. A check before the
+  write does not help, because a pause can come between the check and the write.
 
   no-token      The storage trusts the lock. The late write erases all updates
                 that the other workers have made in the meantime.
@@ -17,7 +17,7 @@ lesson: |
                 seen. Two workers still believe that they hold the lock, but only
                 one can write.
   long-session  No token, but a session of 40 s outlasts the pause. Nothing is
-                lost, and nobody works during the pause.
+                lost, and no worker makes progress during the pause.
 
   A longer pause also breaks the long session. To see it, add
 
@@ -48,7 +48,7 @@ expect:
   long-session: [count(two-holders) = 0, amount(lost-update) = 0]
 figures:
   - {kind: bars, y: amount(lost-update), by: variant, title: Updates that the late write erased}
-  - {kind: timeline, y: yield(users), by: variant, variants: [token, long-session], title: The price of a long session}
+  - {kind: timeline, y: yield(users), by: variant, variants: [token, long-session], title: A long session stops all work during the pause}
 labels:
   variants: {no-token: No fencing token, token: Fencing token, long-session: Long session}
   load: {users: users}

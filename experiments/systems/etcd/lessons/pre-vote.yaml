@@ -1,20 +1,22 @@
 title: One link fails. Why does etcd keep electing?
 conclusion: "One flapping link made etcd elect a leader {flapping: count(elected)} times a minute, and only {flapping: yield(users)} of the writes succeeded. With pre-vote, the leader stayed and no write failed."
 lesson: |
-  A switch is half dead. C cannot reach the leader A, but both reach B. A and B are
-  a majority, so nothing needs to happen. But C hears no heartbeats, and starts one
-  election after another. Each election raises its term.
+  A network switch has partly failed. Member C cannot reach the leader A, but both
+  reach B. A and B are a majority, so nothing needs to happen. But C hears no
+  heartbeats, and starts one election after another. Each election raises its
+  term.
 
-  The members run etcd's own library with the defaults of etcd 3.4: a time-out of
-  1 to 2 s, check-quorum, and no pre-vote. The fault lasts 50 s.
+  The members run etcd's own library with the defaults of etcd 3.4: a timeout of 1
+  to 2 s, check-quorum, and no pre-vote. The fault lasts 50 s.
 
   dead      The link stays down. With check-quorum, B ignores candidates while it
-            hears a leader, so users notice nothing. The harm comes when the link
-            returns: A sees C's higher term and steps down. C cannot win, because
-            its log is behind. Nobody leads until A or B times out and wins.
+            hears a leader, so users notice nothing. Writes fail only when the
+            link returns: A sees C's higher term and steps down. C cannot win,
+            because its log is behind. There is no leader until A or B times out
+            and wins.
   flapping  The link returns for one second in every five, and each return deposes
-            A. It would end if B won, because B reaches everybody. But B has
-            ignored C, so its term is behind, and A usually wins again.
+            A. The elections would end if B won, because B reaches everybody. But
+            B has ignored C, so its term is behind, and A usually wins again.
   pre-vote  The same flapping link. C first asks whether it could win, and changes
             no term. B does not agree, because it hears the leader.
 
@@ -26,10 +28,11 @@ lesson: |
 
     --set systems.store.check-quorum=false
 
-  A half-dead switch kept an etcd cluster at Cloudflare electing in November 2020.
-  Jensen, Howard and Mortier study that outage in "Examining Raft's behaviour during
-  partial network failures" (2021). The rhythm of the link here is our own choice.
-  It is a bad one: with others, such as 3 s down and 3 s up, B wins sooner.
+  A partly failed switch kept an etcd cluster at Cloudflare electing in November
+  2020. Jensen, Howard and Mortier study that outage in "Examining Raft's
+  behaviour during partial network failures" (2021). The timing of the flapping is
+  our own choice, and an unfavourable one: with others, such as 3 s down and 3 s
+  up, B wins sooner.
 
 sites: {A: 1, B: 1, C: 1}
 links: {default: "lognormal(2ms, 0.3)"}

@@ -1,27 +1,30 @@
 title: HDFS loses a block, a disk, a machine and a rack
 conclusion: "A rack failure lost {two-racks: lost(fs)} blocks with replicas on two racks, and {random: lost(fs)} with random placement. With two racks, all blocks were fully replicated again after {two-racks: replication-time(fs, rack)}."
 lesson: |
-  Twenty machines in four racks hold 150 files of 256 MB. Each file is cut into
+  Twenty machines in four racks hold 150 files of 256 MB. Each file is split into
   two blocks. This is the idea of RAID, over machines: any part may fail, because
   other parts have the same data. Four things go wrong, one after the other.
 
   rot      Bits flip on a disk. A reader or the scanner finds that the checksum
-           does not fit. The reader takes another copy, and the bad one is replaced.
-  disk     A disk dies. Its DataNode says so in its next heartbeat, and all other
+           does not match. The reader takes another replica, and the bad one is
+           replaced.
+  disk     A disk fails. Its DataNode says so in its next heartbeat, and all other
            machines share the copying. It is over in seconds.
-  machine  A machine dies, and says nothing. The NameNode waits for 10.5 minutes,
-           because it may only be restarting. Nearly all of the time is waiting.
+  machine  A machine fails silently. The NameNode waits for 10.5 minutes, because
+           it may only be restarting. Nearly all of the time is waiting.
   rack     A quarter of the cluster is gone at once.
 
-  two-racks  One copy is in one rack, and two are in another. No rack has all.
-  random     Three copies lie anywhere. Some blocks have all three in one rack.
+  two-racks  One replica is in one rack, and two are in another. No rack has all.
+  random     The three replicas are placed at random. Some blocks have all three
+             in one rack.
   erasure    A block is 4 pieces of data and 2 of parity, spread over the racks.
-             It takes half the space of three copies, and survives the rack too.
-             But a lost piece is computed from four others, so more crosses the
-             uplinks for each byte that was lost.
+             It takes half the space of three replicas, and survives the rack too.
+             But a lost piece is computed from four others, so more traffic
+             crosses the uplinks for each byte that was lost.
 
-  Here readers give a silent DataNode 10 s, and the NameNode sends them elsewhere
-  after 30 s. HDFS waits longer by default. To see what that costs, add
+  Here a read from an unresponsive DataNode times out after 10 s, and the NameNode
+  sends readers elsewhere after 30 s. HDFS waits longer by default. To see what
+  that costs, add
 
     --set systems.fs.stale=~ --set systems.fs.timeout=60s
 
@@ -61,7 +64,7 @@ expect:
 figures:
   - {kind: timeline, y: under-replicated(fs), by: variant, bucket: 10s, title: "Repairs begin at once for a disk, and after ten minutes for a machine"}
   - {kind: bars, y: lost(fs), by: variant, title: Blocks lost with the rack}
-  - {kind: timeline, y: transferred(uplinks), by: variant, variants: [two-racks, erasure], bucket: 30s, title: What leaves the racks in 30 s}
+  - {kind: timeline, y: transferred(uplinks), by: variant, variants: [two-racks, erasure], bucket: 30s, title: "Traffic between racks, per 30 s"}
 labels:
   variants: {two-racks: Rack-aware placement, random: Random placement, erasure: Erasure coding}
   load: {users: users}
@@ -69,37 +72,37 @@ labels:
 question:
   ask: >-
     A file system keeps its blocks on twenty machines in four racks. A whole rack
-    dies at once. Which way to store the blocks loses some of them?
+    fails at once. Which way to store the blocks loses some of them?
   variants:
-    two-racks: three copies on two racks
-    random: three copies on any three machines
+    two-racks: three replicas on two racks
+    random: three replicas on any three machines
   choices:
-    - Three copies, on any three machines
-    - Three copies, on two racks only
+    - Three replicas, on any three machines
+    - Three replicas, on two racks only
     - Four pieces of data and two of parity, spread over the racks, in half the space
     - None of these
   answer: 1
   because: >-
-    Among many blocks, some have all three copies in the same rack by chance. The
-    other two ways never put more of a block into one rack than it can lose. Where
-    the copies lie matters as much as how many there are.
+    Among many blocks, some have all three replicas in the same rack by chance. The
+    other two ways never put more of a block into one rack than it can lose. Where the
+    replicas are placed matters as much as how many there are.
 tour:
   - {at: start, after: 30s, point: where some blocks are (file.block),
-     say: "Each row is a block, and each column a machine. Rack-aware placement always puts the three copies in two racks, and random placement puts them anywhere."}
+     say: "Each row is a block, and each column a machine. Rack-aware placement always puts the three replicas in two racks, and random placement puts them anywhere."}
   - {at: disk, after: 4s, point: where some blocks are (file.block),
-     say: "A disk has died. Its machine has told the NameNode, and the blocks that lack a copy are being copied to other machines."}
+     say: "A disk has failed. Its machine has told the NameNode, and the blocks that lack a replica are being copied to other machines."}
   - {at: rack, after: 30s, variant: random, point: [rack4, where some blocks are (file.block)],
-     say: "A whole rack has died. By chance, a few blocks had all three copies in it, and these are lost."}
+     say: "A whole rack has failed. By chance, a few blocks had all three replicas in it, and these are lost."}
   - {at: datanode-dead, after: 10s, point: where some blocks are (file.block),
-     say: "After more than ten minutes of silence, the NameNode gives the machines up. It copies every block that still has a copy."}
+     say: "After more than ten minutes of silence, the NameNode declares the machines dead. It copies every block that still has a replica."}
   - {at: end, point: [totals, where some blocks are (file.block)],
-     say: "With copies on two racks, nothing is lost. Where the copies lie matters as much as how many there are."}
+     say: "With replicas on two racks, nothing is lost. Where the replicas are placed matters as much as how many there are."}
 challenge:
   task: >-
-    A rack dies, and a second one eight minutes later. Lose no block. In another trial
-    a machine restarts, which takes 90 s, and the NameNode must not declare it dead.
-    It does so after 2 × recheck + 30 s of silence. Give the file system under systems
-    another value than recheck: 5m.
+    A rack fails, and a second one eight minutes later. Lose no block. In another
+    trial a machine restarts, which takes 90 s, and the NameNode must not declare it
+    dead. It does so after 2 × recheck + 30 s of silence. Under "systems", change the
+    file system's setting "recheck", which is now 5m.
   variant: two-racks
   may:
     systems.fs.recheck: {from: 1s, to: 1h}

@@ -2,24 +2,25 @@ title: One of two NameNodes is paused. What if it wakes up?
 conclusion: 'Without fencing, the old NameNode caused {none: lost-writes(fs)} lost writes. Epochs prevented that, but {epochs: stale(old)} of its reads were stale. When it was killed first ("fenced"), {fenced: stale(old)} were.'
 lesson: |
   The active NameNode freezes for 15 s, as in a long garbage collection. Its
-  controller gives up on it after 3 s (45 s in HDFS) and frees the lock. The
-  standby takes over. New clients find it, and write files. The old clients
-  still wait for the first NameNode. That one wakes up, knows nothing, and serves
-  what has piled up.
+  failover controller declares it unhealthy after 3 s (45 s in HDFS) and frees the
+  lock. The standby takes over. New clients find it, and write files. The old
+  clients still wait for the first NameNode. It resumes, unaware of the failover,
+  and serves the requests that have queued up.
 
-  none    Nothing stops it, as with an edit log in a shared folder. Both write
-          edits under the same numbers. Whoever reads the log later finds only one
-          of the two histories.
-  epochs  The new NameNode has made the JournalNodes promise to refuse the old one.
-          That one fails at its first edit, and ends itself. But a read needs no
-          edit, so until then it says that the new files do not exist.
-  fenced  The controller also asks the old NameNode to step down, and kills it after
-          5 s without an answer. The failover takes that much longer, and no
-          client sees the past.
+  none    Nothing stops the old NameNode, as with an edit log in a shared folder.
+          Both NameNodes write edits with the same transaction IDs. Whoever reads
+          the log later finds only one of the two histories.
+  epochs  The new NameNode has made the JournalNodes promise to refuse the old
+          one. The old one fails at its first edit, and shuts down. But a read
+          needs no edit, so until then it says that the new files do not exist.
+  fenced  The controller also asks the old NameNode to step down, and kills it
+          after 5 s without a response. The failover takes that much longer, and
+          no client reads stale data.
 
-  Fencing by force has a price of its own. If it must succeed, a machine without
-  power can never be fenced. With these settings only the variant fenced has an
-  activation, because it gives up on ssh after 30 s and goes on:
+  Fencing over ssh has a drawback: it cannot reach a machine without power, so a
+  failover that requires it never completes. With the settings below, the standby
+  becomes active only in variant "fenced", because it gives up on ssh after 30 s
+  and goes on:
 
     --set systems.fs.fencing=ssh-only --set measure.to=2m \
     --set 'faults.freeze={pause: ~, for: ~, crash: fs.leader}'

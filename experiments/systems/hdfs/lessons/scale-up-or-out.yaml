@@ -2,30 +2,31 @@ title: One disk, an array or a cluster. What is faster, and what survives?
 conclusion: "One disk read {one-disk: throughput(store, before disk)} MB/s, an array {array: throughput(store, before disk)} MB/s and a cluster {cluster: throughput(store, before disk)} MB/s. With one machine down, {array: yield(readers, during machine)} of reads succeeded on the array and {cluster: yield(readers, during machine)} on the cluster."
 lesson: |
   The same 60 readers fetch pieces of 16 KiB, as fast as they can. All disks move
-  10 MB/s. That is a tenth of a real disk or less, which keeps the run short. After
-  0.3 s a disk dies, and after 0.6 s a whole machine.
+  10 MB/s. That is a tenth of a real disk or less, which keeps the run short.
+  After 0.3 s a disk fails, and after 0.6 s a whole machine.
 
-  one-disk    One machine with one disk. When the disk dies, the data is gone.
-  array       One machine with six disks in RAID 5. This is scaling up. It is nearly six
-              times as fast. It survives the dead disk, but must compute its data from
-              all others. When the machine dies, nothing is served.
-  cluster     Six machines with one disk each, in HDFS with three copies. This is
-              scaling out. The same disks give about the same speed. Readers turn to
-              another copy, whether a disk or a machine has died.
-  cluster-15  Fifteen machines. They have as much room for data as the array.
+  one-disk    One machine with one disk. When the disk fails, the data is gone.
+  array       One machine with six disks in RAID 5. This is scaling up. It is
+              nearly six times as fast. It survives the failed disk, but must
+              compute its data from all others. When the machine fails, nothing is
+              served.
+  cluster     Six machines with one disk each, in HDFS with three replicas. This
+              is scaling out. The same disks give about the same speed. Readers
+              switch to another replica, whether a disk or a machine has failed.
+  cluster-15  Fifteen machines. They have as much usable capacity as the array.
               They are faster, though 60 readers cannot keep all of them busy.
 
-  So speed comes from the number of disks, wherever they are. A cluster adds that a
-  machine may die. Its price is room: users can fill a third of its disks, and five
-  sixths of the array.
+  So speed comes from the number of disks, wherever they are. A cluster also
+  survives the failure of a machine, at a cost in usable capacity: users can fill
+  a third of its disks, and five sixths of the array.
 
-  The cluster notices faults much sooner here than HDFS does by default, where a reader
-  waits 60 s for a silent machine. It also copies the blocks of the dead disk, while
-  the array has no spare. Its NameNode is a further machine that does not die here:
-  see the lesson namenode.
+  The cluster notices faults much sooner here than HDFS does by default, where a
+  reader waits 60 s for an unresponsive machine. It also copies the blocks of the
+  failed disk, while the array has no spare. Its NameNode is a further machine
+  that does not fail here: see the lesson "namenode".
 
   Not modelled: seeks, caches, and the limits of the array's controller, bus and
-  network card. These limits are why a real array cannot grow for ever.
+  network card. These limits are why a real array cannot grow forever.
 links: {default: 200us}
 systems:
   store: {kind: raid, level: 0, disks: 1, transfer: 10MB/s, capacity: 1GiB, chunk: 16KiB, block: 16KiB}
@@ -55,8 +56,8 @@ expect:
   cluster: ["throughput(store, before disk) > 45", "yield(readers, during machine) > 99%", count(loss) = 0]
   cluster-15: ["throughput(store, before disk) > 90", "yield(readers, during machine) > 99%", count(loss) = 0]
 figures:
-  - {kind: timeline, y: throughput(store), by: variant, bucket: 50ms, title: "A disk dies, and then a machine"}
-  - {kind: bars, y: "throughput(store, before disk)", by: variant, title: "What the readers get while all is well, MB/s"}
+  - {kind: timeline, y: throughput(store), by: variant, bucket: 50ms, title: "A disk fails, and then a machine"}
+  - {kind: bars, y: "throughput(store, before disk)", by: variant, title: "Read throughput before any failure, MB/s"}
 labels:
   variants:
     one-disk: One disk

@@ -1,18 +1,19 @@
 title: A payment times out. Was the card charged?
 conclusion: 'Retries without an idempotency key ("blind") charged {blind: repeat-rate(pay)} of payments twice. That share was {keys: repeat-rate(pay)} with keys, and {expired: repeat-rate(pay)} with keys that expired too soon.'
 lesson: |
-  A payment takes 1 s on average, and the user gives it 3 s. One message in a
-  hundred is lost. When no answer comes, the user cannot tell whether the request
-  was lost, the answer was lost, or the payment is only slow. Mostly it is slow.
+  A payment takes 1 s on average, and the user's timeout is 3 s. One message in a
+  hundred is lost. After a timeout, the user cannot tell whether the request was
+  lost, the response was lost, or the payment is only slow. Mostly it is slow.
 
   give-up   Nobody retries. No card is charged twice, but about 7 in 100 users do
             not know whether they have paid. Most of them have.
-  blind     The user tries once more, 5 s later. Nearly all get an answer, and
+  blind     The user tries once more, 5 s later. Nearly all get a response, and
             nearly all who needed the retry are charged twice.
   keys      Both attempts carry the same idempotency key. The service stores its
-            answer under that key, in one write with the charge. The retry gets
-            the stored answer, and has no effect.
-  new-key   The client makes a new key for each attempt. That is as good as none.
+            response under that key, in one write with the charge. The retry gets
+            the stored response, and has no effect.
+  new-key   The client makes a new key for each attempt. That is no better than
+            having no key.
   expired   The service keeps a key for only 2 s, so most retries find none. The
             retention must be longer than the time to the last retry.
 

@@ -1,25 +1,29 @@
 title: A paid file system from everybody's spare disks
 conclusion: 'With erasure coding and delayed repair ("patient"), files were readable {patient: readable(pool)} of the time. A terabyte cost {patient: price(pool)} a month, or {eager: price(pool)} with immediate repair.'
 lesson: |
-  How would you build a paid file system from the spare space of everybody's devices?
-  Here 48 strangers lend theirs. Each is off for about 8 hours every night, somewhere
-  in the world, and leaves for good after 90 days on average. One in ten takes the
-  pay and throws the data away. A broker lists who has what. It pays 1.5 for a
-  terabyte and month, and 2 for a terabyte that it reads for a repair. Clients pay
-  that, and 20 % more. Five designs meet the same strangers.
+  How would you build a paid file system from the spare space of everybody's
+  devices? Here 48 strangers lend theirs. Each is off for about 8 hours every
+  night, somewhere in the world, and leaves permanently after 90 days on average.
+  One in ten cheats: it takes the payment and discards the data. A broker tracks
+  which device stores which piece. It pays 1.5 per terabyte per month, and 2 per
+  terabyte that it reads for a repair. Clients pay that, and 20% more. All five
+  variants run with the same lenders.
 
-  patient    A file is coded into 14 pieces, of which any 4 suffice. The broker asks
-             each device for a random piece four times a day, and drops those that
-             fail too often. It waits a day for an absent device, and repairs a
-             file when fewer than 11 pieces are left. This is the answer.
-  copies     Three copies cost about the same, but often all three are asleep.
-  eager      The broker repairs what is absent, without a grace period. The files
-             follow the sun around the world, and the clients pay for that.
+  patient    A file is erasure-coded into 14 pieces, of which any 4 suffice. The
+             broker audits each device by requesting a random piece four times a
+             day, and drops those that fail too often. It waits a day for an
+             offline device, and repairs a file when fewer than 11 pieces are
+             left. This is the recommended design.
+  copies     Three full replicas cost about the same, but often all three are
+             offline.
+  eager      The broker replaces pieces as soon as they go offline, without a
+             grace period. Data keeps moving to wherever it is daytime, and the
+             clients pay for that traffic.
   trusting   There are no audits. Cheats are paid, and the broker counts pieces
              that are not there, so it repairs too late.
   neglected  There are no repairs. That is cheap until the files are gone.
 
-  If all lenders live in one time zone, no code helps. To see that, add
+  If all lenders live in one time zone, no erasure code helps. To see that, add
 
     --set systems.pool.night.zones=1
 
@@ -63,8 +67,8 @@ expect:
 figures:
   - {kind: nines, y: readable(pool), by: variant, title: How much of the time a file can be read}
   - {kind: bars, y: price(pool), by: variant, title: What a terabyte costs a month}
-  - {kind: timeline, y: readable(pool), by: variant, bucket: 2d, title: "Without repairs the files fade away"}
-  - {kind: bars, y: cheated(pool), by: variant, title: What cheats get of the pay}
+  - {kind: timeline, y: readable(pool), by: variant, bucket: 2d, title: "Without repairs, files are gradually lost"}
+  - {kind: bars, y: cheated(pool), by: variant, title: Share of the payments that goes to cheats}
 labels:
   variants:
     patient: Coding, patient repair

@@ -1,25 +1,31 @@
 title: Can Kafka lose acknowledged records?
 conclusion: "With acks: all, an isolated leader lost {all: lost(events)} acknowledged records. With min-insync: 2 it lost {min-insync: lost(events)}, but accepted only {min-insync: yield(users, during cut)} of writes during the partition."
 lesson: |
-  A partition has three replicas. At 10 s its leader is cut off from both followers for
-  15 s. They leave the in-sync set after 2 s, and the leader goes on alone. At 20 s it
-  loses power, and with it its page cache. It is back 5 s later.
+  A Kafka topic partition has three replicas. At 10 s a network partition
+  separates its leader from both followers for 15 s. They leave the in-sync set
+  after 2 s, and the leader goes on alone. At 20 s it loses power, and with it its
+  page cache. It is back 5 s later.
 
-  leader       With acks: 1 the leader confirms what only it has. It leads again after
-               its restart, and all that the page cache held is gone.
-  all          acks: all waits for all replicas that are in sync. That is now the leader
-               alone, so it helps little. Kafka has min-insync: 1 by default.
-  min-insync   With min-insync: 2 the lone leader refuses records. The followers are
-               still eligible to lead, and one takes over. Nothing is lost, but nothing
-               is confirmed until then.
-  no-eligible  The same before Kafka 4. The last replica in sync must lead, although it
-               has lost records. The followers had them, and delete them to match it.
-  killed       As all, but only the process dies. The page cache belongs to the machine,
-               so nothing is lost. A test with kill -9 does not show the danger.
-  unclean      As killed, but a follower may take over. The records are safe on the old
-               leader, until it returns as a follower and deletes them.
+  leader       With `acks: 1` the leader acknowledges records that no follower
+               has. It leads again after its restart, and all that the page cache
+               held is gone.
+  all          `acks: all` waits for all replicas that are in sync. That is now
+               the leader alone, so it helps little. Kafka has `min-insync: 1` by
+               default.
+  min-insync   With `min-insync: 2` the lone leader refuses records. The followers
+               are still eligible to lead, and one takes over. Nothing is lost,
+               but nothing is acknowledged until then.
+  no-eligible  Like "min-insync", but as before Kafka 4. The last replica in sync
+               must lead, although it has lost records. The followers had them,
+               and delete them to match it.
+  killed       Like "all", but only the process crashes. The page cache belongs to
+               the machine, so nothing is lost. A test with kill -9 does not show
+               the danger.
+  unclean      Like "killed", but a follower may take over. The records are safe
+               on the old leader, until it returns as a follower and deletes them.
 
-  The page cache is written every 30 s, so the loss depends on when that last happened.
+  The page cache is flushed to disk every 30 s, so the loss depends on when that
+  last happened.
 
 sites: {A: 1, B: 1, C: 1}
 links: {default: "lognormal(1ms, 0.3)"}
@@ -51,15 +57,15 @@ expect:
   killed: ["lost(events) = 0"]
   unclean: ["lost(events) > 300", "reused-offsets(events) > 0"]
 figures:
-  - {kind: bars, y: lost(events), title: Confirmed records that are gone}
-  - {kind: timeline, y: yield(users), by: variant, bucket: 1s, title: "With min-insync: 2, a lone leader confirms nothing"}
+  - {kind: bars, y: lost(events), title: Acknowledged records that were lost}
+  - {kind: timeline, y: yield(users), by: variant, bucket: 1s, title: "With min-insync: 2, a lone leader acknowledges nothing"}
 labels:
   variants:
-    leader: Leader alone confirms
-    all: In-sync replicas confirm
+    leader: Leader alone acks
+    all: In-sync replicas ack
     min-insync: At least two in sync
     no-eligible: Two in sync, old Kafka
-    killed: Only the process dies
+    killed: Only the process crashes
     unclean: Unclean election
   load: {users: producers}
   faults: {cut: partition, power: power cut, kill: process crash}

@@ -6,13 +6,14 @@ lesson: |
   300 kB. Each machine reads 200 MB/s from its disks, but a whole rack can send
   only 125 MB/s to the others. The same job runs in three ways.
 
-  to-data     A worker runs on each DataNode, and gets maps whose blocks are on
-              its own disks. Only the program and the results cross the network.
-  blind       The same machines, but a worker gets any map. One block in four
+  to-data     A worker runs on each DataNode, and gets map tasks whose blocks are
+              on its own disks. Only the program and the results cross the
+              network.
+  blind       The same machines, but a worker gets any map task. One block in four
               is on its machine by luck, and many are in its rack.
   to-program  The workers are twelve other machines, in a rack of their own, as
-              when storage and computation are bought apart. Every byte that
-              they read crosses one uplink.
+              when storage and computation are provisioned separately. Every byte
+              that they read crosses one uplink.
 
   The disks of a cluster grow with its machines, and its uplinks often do not. To
   see what a network that is as fast as the disks changes, add

@@ -1,10 +1,10 @@
 title: One slow machine holds up the whole job
 conclusion: "With one slow machine, the job took {waiting: makespan(jobs)} instead of {healthy: makespan(jobs)}. Backup tasks (speculative execution) reduced that to {backups: makespan(jobs)}, but wasted {backups: wasted(jobs)} of the work."
 lesson: |
-  Eight machines sort 6 GB, in 48 maps and 8 reduces. One machine computes six
-  times more slowly than the others. It is not dead: its heartbeats come on time.
-  No reduce can finish before the last map, and the job not before the last reduce.
-  So seven idle machines wait for the slow one, twice.
+  Eight machines sort 6 GB, in 48 map tasks and 8 reduce tasks. One machine
+  computes six times more slowly than the others. It has not crashed: its
+  heartbeats come on time. No reduce can finish before the last map, and the job
+  not before the last reduce. So seven idle machines wait for the slow one, twice.
 
   healthy  No machine is slow.
   waiting  The master waits for each task.
@@ -13,14 +13,14 @@ lesson: |
            The first result counts, and the other attempt is stopped. Hadoop calls
            this speculative execution.
 
-  Backups help against a slow machine. They do not help against a task that has
-  more to do than the others, because its backup has as much. To give one reduce a
-  hot key, on machines that are all healthy, add
+  Backup tasks help against a slow machine. They do not help against a task that
+  has more to do than the others, because a second attempt has just as much. To
+  give one reduce task a hot key, on machines that are all healthy, add
 
     --set systems.jobs.skew=40% --set faults.limp.factor=1
 
-  Google's sort of a terabyte took 44 % longer without backups (Dean and Ghemawat,
-  "MapReduce", 2004). nines validate google-sort has that job.
+  Google's sort of a terabyte took 44% longer without backup tasks (Dean and
+  Ghemawat, "MapReduce", 2004). `nines validate google-sort` simulates that job.
 sites: {rack: {racks: 2, machines: 4}}
 links: {default: "lognormal(200us, 0.3)", card: 125MB/s}
 systems:

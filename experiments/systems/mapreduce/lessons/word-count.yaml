@@ -1,23 +1,25 @@
 title: MapReduce counts words while machines fail
 conclusion: "Two machines failed, so {count: amount(map-lost)} finished map tasks had to run again. The output was still the same as that of a sequential program."
 lesson: |
-  This job really computes. A text lies on six DataNodes in blocks of 64 bytes.
-  Each map counts the words of the lines that begin in its block. Each reduce
-  fetches the counts of some words from all maps, and adds them up.
+  This job processes real data. A text is stored on six DataNodes in blocks of 64
+  bytes. Each map task counts the words of the lines that begin in its block. Each
+  reduce task fetches the counts of some words from all maps, and adds them up.
 
-  Two machines lose their disks on the way. Their blocks have other copies, but
-  the output of their maps has none. So these maps run again.
+  Two machines lose their disks during the job. Their blocks have other replicas,
+  but the output of their map tasks has none. So these tasks run again.
 
   count     Counts the words.
-  sort      Sorts the lines. Each reduce gets a range of them.
-  one-copy  Each block has one copy, so the input is lost too. A map fails twice,
-            and then the job does. It gives no output rather than a wrong one.
+  sort      Sorts the lines. Each reduce task gets a range of them.
+  one-copy  Each block has one replica, so the input is lost too. A map task fails
+            twice, and then the job does. It gives no output rather than a wrong
+            one.
 
   To see the result of a run:
 
     nines trace results/latest --variant count --output jobs
 
-  For a text in the current folder, with blocks of about a fortieth of its size, add
+  To use your own text file from the current folder, choose a block size of about
+  a fortieth of the file, and add
 
     --set systems.fs.text=book.txt --set systems.fs.block=32KiB
 sites: {rack: {racks: 2, machines: 3}}

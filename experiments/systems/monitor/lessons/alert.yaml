@@ -1,17 +1,22 @@
 title: Which alert pages the operator, and how soon?
 conclusion: 'A burn-rate alert ignored a brief error spike, and paged {burn-rate: time-to-page(prometheus, config)} into the outage. An alert that waits for 10 minutes of errors ("patient") paged after {patient: time-to-page(prometheus, config)}.'
 lesson: |
-  After 5 minutes the database stands still for 4 s. Nobody should be woken for that.
-  After 15 minutes a wrong configuration takes it down. That lasts until an operator
-  is paged, comes and ends it, which takes 8 minutes from the page.
+  After 5 minutes the database pauses for 4 s. Nobody should be paged for such a
+  blip. After 15 minutes a wrong configuration takes it down. That outage lasts
+  until an operator is paged and fixes it, which takes 8 minutes from the page.
 
-  eager      More than 1% errors in a minute. It pages at once, also for the blip.
-  patient    The same, for 10 minutes. No false alarm, but the outage lasts 10 minutes longer.
-  burn-rate  The budget of 99.9% is spent 14.4 times too fast, over an hour and over the
-             last 5 minutes. The worse the outage is, the sooner it pages.
-  blind      The same alert, but the configuration takes down the web tier with its
-             balancers. Dead processes count no errors, so nobody is ever paged.
-  probe      The monitor also sends a request of its own, as a user would.
+  eager      Fires when more than 1% of requests fail within a minute. It pages at
+             once, also for the blip.
+  patient    The same condition must hold for 10 minutes. There is no false alarm,
+             but the outage lasts 10 minutes longer.
+  burn-rate  Fires when the error budget of a 99.9% SLO burns 14.4 times too fast,
+             both over the last hour and over the last 5 minutes. The worse the
+             outage is, the sooner it pages.
+  blind      The same alert, but the configuration takes down the web tier with
+             its balancers. Processes that are down report no errors, so nobody is
+             ever paged.
+  probe      Like "blind", but the monitor also sends a request of its own, as a
+             user would.
 
   What the alerts and the operator did in a run:
       nines explain results/latest

@@ -7,21 +7,23 @@ lesson: |
 
   one-primary  Europe decides on every sale. Nothing is oversold, but the other
                buyers wait for a round trip.
-  shared       Each region has a primary, which sells until its copy of the counter
-               says 300. Everybody gets a fast answer. But each primary hears of the
-               others' sales 100 ms late, and sells those items again.
+  shared       Each region has a primary, which sells until its copy of the
+               counter says 300. Everybody gets a fast response. But each primary
+               hears of the others' sales 100 ms late, and sells those items
+               again.
   shared-cut   The same, while the regions cannot reach each other. Each tries to
                sell the whole stock.
   escrow       Each primary gets 100 items beforehand and sells only these. This
-               is fast and never oversells, even in a cut. But Europe says "sold
-               out" while Asia still has items.
+               is fast and never oversells, even in a partition. But Europe says
+               "sold out" while Asia still has items.
 
   Fans also like and unlike 50 reviews. Likes use the same kind of counter, a
   conflict-free replicated data type (CRDT). Each primary counts its own updates,
-  and a merge takes the greater number for each primary. No like is lost or counted
-  twice, even in the cut. The sales are counted exactly, too. The difference is
-  that likes have no limit. A CRDT makes copies agree, but it cannot keep a rule
-  such as "at most 300". That needs coordination, for each sale or beforehand.
+  and a merge takes the greater number for each primary. No like is lost or
+  counted twice, even in the partition. The sales are counted exactly, too. The
+  difference is that likes have no limit. A CRDT makes replicas converge, but it
+  cannot enforce an invariant such as "at most 300". That needs coordination, for
+  each sale or beforehand.
 
 sites: {eu: 1, us: 1, ap: 1}
 links: {default: "lognormal(100ms, 0.05)", local: "lognormal(1ms, 0.3)"}
@@ -52,7 +54,7 @@ expect:
 figures:
   - {kind: bars, y: [oversold(shop), turned-away(shop)], by: variant, title: Several primaries sell too much or turn buyers away}
   - {kind: bars, y: latency(asia), by: variant, title: One primary lets distant buyers wait}
-  - {kind: timeline, y: divergent(likes), by: variant, variants: [shared, shared-cut], title: The copies of the likes agree again after the cut}
+  - {kind: timeline, y: divergent(likes), by: variant, variants: [shared, shared-cut], title: The like counters converge after the partition}
 labels:
   variants: {one-primary: One primary, shared: Shared counter, shared-cut: "Shared, with a partition", escrow: Divided stock (escrow)}
   load: {europe: European buyers, america: American buyers, asia: Asian buyers, fans: fans}
@@ -68,8 +70,9 @@ question:
   choices: [Fewer than 300, Exactly 300, Somewhat more than 300, About 900]
   answer: 3
   because: >-
-    When the last item goes, no region has heard of the others' sales of the last 100 ms,
-    so each goes on selling. The copies converge, but that does not enforce a limit.
+    When the last item goes, no region has heard of the others' sales of the last
+    100 ms, so each goes on selling. The replicas converge, but that does not enforce
+    a limit.
 tour:
   - {at: start, after: 1s, variant: shared, open: shop, follow: {load: europe, then: 40ms},
      say: "The sale begins. The primary in Europe sells an item at once, and the other regions hear of it about 100 ms later."}
@@ -83,10 +86,11 @@ tour:
      say: "A shared counter oversells. Divided stock never does, but it turns buyers away while items are left."}
 challenge:
   task: >-
-    In a shorter rush, 120 buyers come in Europe, 80 in America and 40 in Asia. Turn away
-    at most 15 of them on average. In the full rush, oversell nothing, and answer every region within 5 ms.
-    With escrow: true, each primary gets an equal share of the stock.
-    The shop may have six primaries, and replicas: {eu: 1, us: 1, ap: 1} says where they are.
+    In a shorter rush, 120 buyers come in Europe, 80 in America and 40 in Asia. Turn
+    away at most 15 of them on average. In the full rush, oversell nothing, and
+    respond to every region within 5 ms. With escrow: true, each primary gets an equal
+    share of the stock. The shop may have six primaries, and replicas: {eu: 1, us: 1,
+    ap: 1} says where they are.
   variant: shared
   may: [systems.shop.escrow, systems.shop.replicas]
   machines: 9

@@ -1,9 +1,9 @@
 title: A primary crashes. How soon do clients fail over?
 conclusion: "A new primary was ready after {balancer: failover(store, crash, promotion)}. Users were served again after {balancer: rto(users, crash)} behind a load balancer, and after {dns: rto(users, crash)} with DNS."
 lesson: |
-  A store has a primary and two backups. After 20 seconds the primary crashes, and
-  does not come back. Then several things must happen, one after another, before
-  users are served again:
+  A store has a primary and two standbys. After 20 seconds the primary crashes,
+  and does not come back. Then several things must happen, one after another,
+  before users are served again:
 
       crash ─► suspicion ─► decision ─► promotion ─► reroute ─► first success
             silence     votes       first write    name or      of a client
@@ -12,31 +12,31 @@ lesson: |
   An epoch is the time in which one machine is the primary.
 
   The store itself is soon ready again. The primary sends a heartbeat every
-  100 ms. When four are missing, the backups suspect it. A majority votes, and a
-  backup that has every acknowledged write takes over. The clients take longer to
+  100 ms. When four are missing, the standbys suspect it. A majority votes, and a
+  standby that has every acknowledged write takes over. The clients take longer to
   find it:
 
-  balancer  asks each machine every 2 s whether it is the primary, and finds the
-            new one within that time. It gives up on the dead one after three
-            failed checks in a row. Until then, half of the requests still go
-            there.
+  balancer  checks each machine every 2 s to see whether it is the primary, and
+            finds the new one within that time. It removes the crashed one after
+            three failed checks in a row. Until then, half of the requests still
+            go there.
   dns       checks every 10 s. The third check in a row fails 20 to 30 s after the
-            crash. Then clients may remember the old address for up to 60 s more.
-            The store cannot make this faster.
+            crash. Then clients may cache the old address for up to 60 s more. The
+            store cannot make this faster.
 
-  How much data is lost is another question. That depends on the parameter ack:
-  how many backups must have a write before the client gets its answer.
-  Semi-synchronous replication (balancer, dns) and synchronous replication (sync)
-  lose nothing, because the promoted backup has every acknowledged write. The
-  asynchronous primary (async) keeps a write for 200 ms before it sends it to the
-  backups. When it crashes, the writes that it acknowledged in the last 200 ms are
-  lost. With 30 writes a second, these are 6 on average, and their number has a
-  Poisson distribution.
+  How much data is lost is another question. That depends on the setting `ack`:
+  how many standbys must have a write before the client gets its response.
+  Semi-synchronous replication ("balancer", "dns") and synchronous replication
+  ("sync") lose nothing, because the promoted standby has every acknowledged
+  write. The asynchronous primary ("async") keeps a write for 200 ms before it
+  sends it to the standbys. When it crashes, the writes that it acknowledged in
+  the last 200 ms are lost. With 30 writes a second, these are 6 on average, and
+  their number has a Poisson distribution.
 
-  A primary that waits for all backups has another problem. It always waits for
-  the slowest one. If one is dead, it waits for ever, and no write is acknowledged
-  any more. With the parameter fallback, it waits only for that time, and then
-  goes on without the backup.
+  A primary that waits for all standbys has another problem. It always waits for
+  the slowest one. If one is down, it waits forever, and no write is acknowledged
+  any more. With the setting `fallback`, it waits only for that time, and then
+  goes on without the standby.
 
 links: {default: "lognormal(2ms, 0.4)"}
 systems:
@@ -94,29 +94,29 @@ reference:
     relative: 25%
     source: "Poisson(λ·E[D]): writes acknowledged and still to be shipped (M/G/∞)"
 figures:
-  - {kind: timeline, y: yield(users), by: variant, variants: [balancer, dns, async, sync], bucket: 2s, title: What users get when the primary dies}
+  - {kind: timeline, y: yield(users), by: variant, variants: [balancer, dns, async, sync], bucket: 2s, title: Availability when the primary crashes}
   - {kind: bars, y: ["failover(store, crash, suspicion)", "failover(store, crash, decision)", "failover(store, crash, promotion)", "failover(store, crash, reroute)", "rto(users, crash)"], by: variant, variants: [balancer, dns], title: "From the crash to the first success"}
   - {kind: distribution, y: "rto(users, crash)", by: variant, variants: [balancer, dns], title: "When clients are back"}
-  - {kind: bars, y: lost(store), by: variant, title: "Acknowledged, and gone"}
-  - {kind: distribution, y: "rpo(store, crash)", by: variant, variants: [async], title: "How far back the losses reach"}
+  - {kind: bars, y: lost(store), by: variant, title: "Acknowledged writes that were lost"}
+  - {kind: distribution, y: "rpo(store, crash)", by: variant, variants: [async], title: "Data loss window (RPO)"}
 labels:
   variants:
     balancer: Load balancer
     dns: DNS failover
-    async: Asynchronous backups
-    sync: Synchronous backups
-    sync-falls-back: Sync with a time-out
+    async: Asynchronous standbys
+    sync: Synchronous standbys
+    sync-falls-back: Sync with a timeout
   load: {users: users}
   faults: {crash: primary crash}
 question:
   ask: >-
-    The primary of a database dies, and a backup takes over almost at once. Clients
+    The primary of a database fails, and a standby takes over almost at once. Clients
     find the primary by a DNS name. A health check every 10 s changes the name after
-    three failures in a row, and clients remember an address for 60 s. How long is a
+    three failures in a row, and clients cache an address for 60 s. How long is a
     typical user without service?
   variants:
     dns: clients find the primary by a DNS name
-    balancer: clients ask a load balancer
+    balancer: clients connect through a load balancer
   choices:
     - Less than a second
     - About 10 seconds
@@ -125,24 +125,24 @@ question:
   answer: 3
   because: >-
     The waits add up: first the health checks must fail, and then the address that a
-    client remembers must expire. The database is ready long before its clients find
-    it. A load balancer with frequent checks is much faster.
+    client caches must expire. The database is ready long before its clients find it.
+    A load balancer with frequent checks is much faster.
 tour:
   - {at: crash, after: 200ms, point: [heartbeats, heartbeat time-out],
-     say: "The primary has crashed. Its backups get no more heartbeats, and their time-outs run down."}
+     say: "The primary has crashed. Its standbys get no more heartbeats, and their timeouts run down."}
   - {at: promotion, after: 200ms,
-     say: "In less than a second, a backup has become the primary. The database is ready, but its clients do not know it yet."}
+     say: "In less than a second, a standby has become the primary. The database is ready, but its clients do not know it yet."}
   - {at: promotion, after: 9s, follow: {load: users, verb: read},
      say: "The load balancer checks every two seconds, and has found the new primary. DNS still sends the same read to the dead machine."}
   - {at: reroute, before: 500ms, variant: dns, point: [failed health checks, yield(users)],
-     say: "Only now is the third health check about to fail, which changes the DNS name. Then each client still remembers the old address for up to a minute."}
+     say: "Only now is the third health check about to fail, which changes the DNS name. Then each client still caches the old address for up to a minute."}
   - {at: end, variant: dns, point: yield(users),
      say: "With DNS, the users came back one by one. The typical one waited for about a minute, although the database was ready at once."}
 challenge:
   task: >-
     Behind the load balancer, serve 80% of the requests in the ten seconds after the
     crash. In a second trial nothing crashes, but the primary often freezes for
-    150 ms, and 95% must be served. Tune the health checks under systems, as in
+    150 ms, and 95% must be served. Tune the health checks under "systems", as in
     route: {kind: balancer, interval: 2s, timeout: 1s, threshold: 3}.
   variant: balancer
   may:

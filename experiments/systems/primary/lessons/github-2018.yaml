@@ -11,25 +11,26 @@ lesson: |
   with a database across the continent. The service was degraded for 24 hours
   and 11 minutes.
 
-  as-it-was    The west elects a primary, while the old one goes on
-               acknowledging writes. Afterwards each write crosses the
-               continent.
-  same-region  The fix that GitHub named: never promote across regions.
-               The primary stays, and the west catches up. The price: if the
-               east is really gone, nobody takes over.
-  majority     Our addition: a write waits until three of five machines have
-               it. None is left behind. But every write crosses the continent,
-               writes fail during the cut, and the primary still moves west.
+  as-it-was    The west elects a primary, while the old one goes on acknowledging
+               writes. Afterwards each write crosses the continent.
+  same-region  The fix that GitHub named: never promote across regions. The
+               primary stays, and the west catches up. The price: if the east is
+               really gone, nobody takes over.
+  majority     Our addition: a write waits until three of five machines have it.
+               No acknowledged write is lost. But every write crosses the
+               continent, writes fail during the partition, and the primary still
+               moves west.
 
-  Mend it in another way, with a detector that waits for longer than the cut:
+  Try another fix, a failure detector whose timeout is longer than the partition:
 
     nines run github-2018 --set systems.db.detector.timeout=1m
 
-  From the report: the two coasts, the 43 seconds and the order of events. Ours:
-  the number of machines, all latencies and time-outs, the load, and that no
-  write waits for a backup. So the count of writes is no estimate of GitHub's.
-  The report speaks of a few seconds of writes; our load writes through the whole
-  cut. Time is not scaled, but the run ends long before the day of recovery.
+  The two coasts, the 43 seconds and the order of events come from GitHub's
+  report. We assumed the number of machines, all latencies and timeouts, the
+  workload, and that no write waits for a standby. So the number of lost writes is
+  not an estimate of GitHub's. The report speaks of a few seconds of writes; our
+  workload writes through the whole partition. Time is not scaled, but the run
+  ends long before the day of recovery.
 
   The model differs in two more ways. The database machines vote themselves, in
   place of Orchestrator; a third machine in the west has the vote of the cloud.
@@ -63,12 +64,12 @@ expect:
   same-region: [lost(db) = 0, "latency(app, p50, after cut) <= 2ms"]
   majority: [lost(db) = 0, "yield(app, during cut) <= 5%", "latency(app, p50, after cut) >= 50ms"]
 figures:
-  - {kind: timeline, y: ["latency(app, p50)", yield(app)], by: variant, title: "The cut ends, and writes stay slow"}
+  - {kind: timeline, y: ["latency(app, p50)", yield(app)], by: variant, title: "The partition ends, and writes stay slow"}
   - {kind: bars, y: lost(db), by: variant, title: Acknowledged writes that the new primary lacks}
 labels:
   variants:
     as-it-was: As it happened
     same-region: Failover within a region
-    majority: Majority confirms writes
+    majority: Majority acks writes
   load: {app: application}
   faults: {cut: partition}

@@ -1,9 +1,9 @@
 title: How long should a heartbeat timeout be?
 conclusion: 'Chen''s failure detector ("nfd-s") noticed a crashed primary after {nfd-s: failover(store, crash, suspicion)}. But it also wrongly suspected a healthy primary once every {nfd-s: mtbf(mistake, before crash)}.'
 lesson: |
-  A primary sends its backup a heartbeat every second. The network loses one
-  heartbeat in a hundred and delays the others. When should the backup decide that
-  the primary is dead? If it waits long, it notices a crash late. If it waits
+  A primary sends its standby a heartbeat every second. The network loses one
+  heartbeat in a hundred and delays the others. When should the standby decide
+  that the primary is dead? If it waits long, it notices a crash late. If it waits
   less, it sometimes suspects a primary that is alive. No detector can avoid this
   choice, because silence proves nothing:
 
@@ -22,12 +22,12 @@ lesson: |
          is added to the mean time between heartbeats, so that it does not suspect
          the primary too early.
 
-  The time-out is the same for all: δ + η for nfd-s, and mean plus pause for phi.
-  Look at what happens as it grows from 1.02 s. Mistakes first get rarer, and then
-  hardly change until the time-out is longer than two heartbeats. Above that, a
-  mistake happens only if two heartbeats in a row are lost, which is a hundred
-  times less likely. So the best time-out is just above a whole number of
-  heartbeats.
+  The timeout is the same for all: δ + η for "nfd-s", and mean plus pause for
+  "phi". Look at what happens as it grows from 1.02 s. False suspicions first get
+  rarer, and then hardly change until the timeout is longer than two heartbeats.
+  Above that, a false suspicion happens only if two heartbeats in a row are lost,
+  which is a hundred times less likely. So the best timeout is just above a whole
+  number of heartbeats.
 
 links: {default: {latency: exponential(20ms), loss: 1%}}
 systems:
@@ -68,18 +68,18 @@ reference:
     formula: 1 - nfd-s-duration(systems.store.heartbeat, systems.store.detector.timeout - systems.store.heartbeat, links.default.loss, links.default.latency) / nfd-s-recurrence(systems.store.heartbeat, systems.store.detector.timeout - systems.store.heartbeat, links.default.loss, links.default.latency)
     tolerance: 15% * (1 - expected)
 figures:
-  - {kind: frontier, x: "failover(store, crash, suspicion)", y: "mtbf(mistake, before crash)", by: variant, title: "What an early detection costs in mistakes"}
-  - {kind: nines, x: systems.store.detector.timeout, y: "accuracy(store, before crash)", by: variant, title: "How often backups are right about their primary"}
+  - {kind: frontier, x: "failover(store, crash, suspicion)", y: "mtbf(mistake, before crash)", by: variant, title: "Faster detection causes more false suspicions"}
+  - {kind: nines, x: systems.store.detector.timeout, y: "accuracy(store, before crash)", by: variant, title: "How often standbys are right about their primary"}
   - {kind: curve, x: systems.store.detector.timeout, y: "failover(store, crash, suspicion)", by: variant, title: "How long it takes to notice a crash"}
-  - {kind: curve, x: systems.store.detector.timeout, y: "mistaken(store, before crash)", by: variant, title: "How long a mistake lasts, in seconds"}
+  - {kind: curve, x: systems.store.detector.timeout, y: "mistaken(store, before crash)", by: variant, title: "How long a false suspicion lasts, in seconds"}
   - {kind: distribution, y: "failover(store, crash, suspicion)", by: variant, title: "How long a crash goes unnoticed"}
 labels:
-  variants: {fixed: Fixed time-out, nfd-s: Chen's detector, phi: Adaptive time-out (φ)}
+  variants: {fixed: Fixed timeout, nfd-s: Chen's detector, phi: Adaptive timeout (φ)}
   faults: {crash: primary crash}
 question:
   ask: >-
-    A primary sends its backup a heartbeat every second. The network loses one in a
-    hundred. After 1.5 seconds of silence, the backup believes that the primary is
+    A primary sends its standby a heartbeat every second. The network loses one in a
+    hundred. After 1.5 seconds of silence, the standby believes that the primary is
     dead. How often does it believe this of a primary that is alive?
   variants:
     fixed: waits 1.5 s after each heartbeat
@@ -88,29 +88,29 @@ question:
     - Many times a day
     - About once a week
     - About once a year
-    - Never, because the time-out is longer than a heartbeat
+    - Never, because the timeout is longer than a heartbeat
   answer: 1
   because: >-
     One lost heartbeat is enough: the silence then lasts for two beats, which is
-    longer than the time-out. A longer time-out makes such mistakes rarer, but a
+    longer than the timeout. A longer timeout makes such false suspicions rarer, but a
     real crash is noticed later.
 tour:
   - {at: start, after: 7500ms, point: [messages, heartbeats, heartbeat time-out],
-     say: "The primary sends a heartbeat every second. Each one that arrives starts the backup's time-out anew."}
+     say: "The primary sends a heartbeat every second. Each one that arrives starts the standby's timeout anew."}
   - {at: mistake, after: 100ms, variant: fixed, point: [store.1, store.2, heartbeats, false suspicions],
-     say: "One heartbeat is lost, and the time-out has run out. The backup believes that the primary is dead, but it is alive."}
+     say: "One heartbeat is lost, and the timeout has run out. The standby believes that the primary is dead, but it is alive."}
   - {at: end of mistake, after: 100ms, variant: fixed, point: [store.2, heartbeats, heartbeat time-out],
-     say: "The next heartbeat has arrived, and the backup trusts the primary again. It was a false alarm."}
+     say: "The next heartbeat has arrived, and the standby trusts the primary again. It was a false alarm."}
   - {at: crash, before: 2s, point: count(mistake),
      say: "In eleven hours, both detectors have erred over 400 times. The adaptive one is no better: it waits about 1.8 s, and a lost heartbeat means 2 s of silence."}
   - {at: suspicion, after: 2s, point: [store.2, heartbeats],
-     say: "Now the primary has really crashed, and the backup is right. At first, this silence looked just like a lost heartbeat."}
+     say: "Now the primary has really crashed, and the standby is right. At first, this silence looked just like a lost heartbeat."}
 challenge:
   task: >-
-    The backup suspects a live primary too often. Make the mean time between its
-    mistakes an hour or more. It must still notice a real crash within two seconds,
-    in the median. Change the detector of the store under systems: its timeout, and
-    its kind if you like.
+    The standby suspects a live primary too often. Make the mean time between its
+    false suspicions an hour or more. It must still notice a real crash within two
+    seconds, in the median. Change the detector of the store under "systems": its
+    timeout, and its kind if you like.
   variant: fixed
   may:
     systems.store.detector.timeout: {from: 1s, to: 10s}

@@ -2,26 +2,30 @@ title: One zone, three zones or three continents?
 conclusion: "A write took {one-zone: latency(app, p50, before region)} in one zone, {zones: latency(app, p50, before region)} across three zones and {continents: latency(app, p50, before region)} across three continents. Only the last survived a region outage ({continents: yield(app, during region)} availability)."
 lesson: |
   A zone is a data centre with its own power and network. A region is a few zones
-  near each other. A store has a primary and two backups, and a write waits for one
-  backup. Where should the three machines stand?
+  near each other. A store has a primary and two standbys, and a write waits for
+  one standby. Where should the three machines be placed?
 
   An application in Europe writes to the store. Three failures follow each other, for
   15 seconds each: all three European zones, then one zone, then the machine of the
   primary. The application runs outside these zones, so it stays up.
 
-  one-zone    All machines are in one zone. Writes are fast. The store survives the
-              loss of a machine, but not of its zone.
+  one-zone    All machines are in one zone. Writes are fast. The store survives
+              the loss of a machine, but not of its zone.
   zones       One machine is in each zone of the region. A write takes a little
-              longer. The store survives the loss of a zone, but not of the region.
+              longer. The store survives the loss of a zone, but not of the
+              region.
   continents  The machines are in Europe, America and Asia. The store survives all
-              three failures, with a short gap for each fail-over. But each write
-              waits for a round trip across an ocean, even when nothing has failed.
-              After the fail-over the primary stays abroad, which is slower still.
-  async       As continents, but a write waits for no backup. It is fast again. But
-              a failure loses the acknowledged writes that were not yet shipped.
+              three failures, with a short gap for each failover. But each write
+              waits for a round trip across an ocean, even when nothing has
+              failed. After the failover the primary stays abroad, which is slower
+              still.
+  async       Like "continents", but a write waits for no standby. It is fast
+              again. But a failure loses the acknowledged writes that were not yet
+              replicated.
 
-  A write survives a failure only if a copy is outside of what fails. The round trip
-  to that copy is the price. The cost in money is not simulated.
+  A write survives a failure only if it has reached a replica outside the failure
+  domain. Each write pays for that with a round trip to this replica. The cost in
+  money is not simulated.
 sites: {eu1: 3, eu2: 1, eu3: 1, us: 1, ap: 1, office: 1}
 links:
   matrix: cloud-regions
@@ -55,8 +59,8 @@ expect:
   async: ["latency(app, p50, before region) <= 5ms", lost(store) > 0]
 figures:
   - {kind: timeline, y: yield(app), by: variant, variants: [one-zone, zones, continents], bucket: 1s, title: What each placement survives}
-  - {kind: bars, y: "latency(app, p50, before region)", title: What a write costs when nothing has failed}
-  - {kind: bars, y: lost(store), title: What it costs not to wait for a backup}
+  - {kind: bars, y: "latency(app, p50, before region)", title: Write latency when nothing has failed}
+  - {kind: bars, y: lost(store), title: What it costs not to wait for a standby}
 labels:
   variants:
     one-zone: One zone

@@ -4,7 +4,7 @@ lesson: |
   A store has a primary and two more replicas. On the second day somebody drops
   its table. The primary obeys, and a few milliseconds later both replicas have
   done the same. Replication protects against machines that fail, and not against
-  commands that are wrong. Only an older copy helps:
+  commands that are wrong. Only a backup helps:
 
       snapshot         snapshot           deletion  noticed         serves again
       ─┬──────┬────────┬──────┬──────────────✗─────────┬────────┬──────┬─►
@@ -15,28 +15,29 @@ lesson: |
   (RTO) how long the store is out of service. Here people need 30 minutes to
   understand what has happened, and the download of 720 GB takes an hour.
 
-  replicas    has no copy. The data is gone for good.
-  snapshots   takes one each day, which can be used 2 hours after it began. On
-              average the last one is 12 + 2 hours old, and at worst 26.
-  unreadable  has the same snapshots, but nobody has ever tried one, and none can
-              be read. After seven downloads the operator gives up.
+  replicas    has no backup. The data is gone permanently.
+  snapshots   takes a snapshot each day, which can be used 2 hours after it began.
+              On average the last one is 12 + 2 hours old, and at worst 26.
+  unreadable  has the same snapshots, but nobody has ever tested a restore, and
+              none can be read. After seven downloads the operator gives up.
   log         also ships the log to the archive every 5 minutes. The restore
               replays it up to the point just before the deletion, so nothing is
               lost. The replay makes the restore take longer.
   delayed     has a replica that applies the log 2 hours late. It has not yet
-              applied the deletion, and needs no download. Set restore.after to
-              3h, and it is of no use.
-  part        is log, but only a third of the keys are deleted. Users go on
+              applied the deletion, and needs no download. If the deletion is
+              noticed after 3 hours (`restore.after`), this replica is of no use.
+  part        is like "log", but only a third of the keys are deleted. Users go on
               writing to the others. The restore takes the whole store back in
               time, and so it destroys these writes.
-  merge       is part, but only the deleted keys are copied back.
-  fire        is log, but site A burns down with all replicas. New machines are
-              there after an hour, and wait four heartbeats for a primary. The
+  merge       is like "part", but only the deleted keys are copied back.
+  fire        is like "log", but site A burns down with all replicas. New machines
+              are there after an hour, and wait four heartbeats for a primary. The
               log of the last minutes had not been shipped.
-  same-site   is fire, but the archive and a delayed replica stand at A too.
+  same-site   is like "fire", but the archive and a delayed replica are at site A
+              too.
 
-  The load is thin and the heartbeats are slow, so that days take little time to
-  simulate.
+  The request rate is low and heartbeats are infrequent, so that days take little
+  time to simulate.
 
 sites: {A: 3, B: 1}
 links: {default: 2ms}
@@ -84,8 +85,8 @@ expect:
   fire: [restored(db), "rpo(db, oops) <= 5m"]
 figures:
   - {kind: bars, y: "rpo(db, oops)", by: variant, variants: [snapshots, log, delayed, part, merge, fire], title: How much work is lost}
-  - {kind: bars, y: "restore-time(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How long the data is away}
-  - {kind: timeline, y: yield(users), by: variant, variants: [replicas, snapshots, delayed], bucket: 30m, title: What users get}
+  - {kind: bars, y: "restore-time(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How long the data is unavailable}
+  - {kind: timeline, y: yield(users), by: variant, variants: [replicas, snapshots, delayed], bucket: 30m, title: Availability for users}
 labels:
   variants:
     replicas: Replicas only

@@ -2,20 +2,22 @@ title: A queue absorbs the orders of a flash sale
 conclusion: 'Without a queue ("direct"), {direct: yield(buyers, during sale)} of orders were accepted in time during the sale. With a queue, {queue: yield(buyers, during sale)} were, but they reached the database up to {queue: sojourn(orders, p100)} later.'
 lesson: |
   A shop gets 20 orders a second, and its database can write 100. In a sale of
-  10 s, 200 orders arrive each second. A buyer waits one second for an answer.
+  10 s, 200 orders arrive each second. A buyer waits one second for a response.
 
   direct        Each order goes straight into the database. Within a second, the
-                line in front of it is longer than buyers wait. The database still
-                writes these orders, but their buyers have seen an error.
-  queue         An order is accepted when a queue has it on disk, and workers write
-                it later. Every buyer gets an answer at once. But 1,000 orders are
-                left when the sale ends, and the last one is written 10 s after it
-                was accepted. Until then, the buyer cannot find it in the database.
-                The backlog shrinks by 100 - 20 orders a second, and takes 12.5 s.
+                wait for the database exceeds the buyers' timeout. The database
+                still writes these orders, but their buyers have seen an error.
+  queue         An order is accepted when a queue has it on disk, and workers
+                write it later. Every buyer gets a response at once. But 1,000
+                orders are left when the sale ends, and the last one is written
+                10 s after it was accepted. Until then, the buyer cannot find it
+                in the database. The backlog shrinks by 100 - 20 orders a second,
+                and takes 12.5 s to drain.
   more-workers  The queue hands out 40 orders at a time instead of 4. That changes
                 nothing, because the database was busy all the time already.
   bigger-db     The database can write 150 orders a second, and there are workers
-                to keep it busy. Half as many orders are left, and they go faster.
+                to keep it busy. Half as many orders are left, and they drain
+                faster.
   queue-dies    The machine of the queue crashes in the sale, and is back after
                 10 s. Nothing that it accepted is lost, but meanwhile it accepts
                 no order and delivers none.
@@ -54,7 +56,7 @@ expect:
 figures:
   - {kind: timeline, y: backlog(orders), by: variant, variants: [queue, bigger-db, queue-dies, leader-dies], title: Orders that are accepted and not yet written}
   - {kind: bars, y: "yield(buyers, during sale)", by: variant, title: Orders of the sale that were accepted in time}
-  - {kind: bars, y: "sojourn(orders, p100)", by: variant, variants: [queue, more-workers, bigger-db, queue-dies, leader-dies], title: How late the database was at worst}
+  - {kind: bars, y: "sojourn(orders, p100)", by: variant, variants: [queue, more-workers, bigger-db, queue-dies, leader-dies], title: Longest delay until an order was written}
 labels:
   variants:
     direct: No queue

@@ -1,30 +1,30 @@
 title: A worker crashes with jobs in progress
 conclusion: "When the worker crashed, at-least-once delivery repeated {at-least-once: repeated(jobs)} jobs and lost {at-least-once: lost(jobs)}. At-most-once delivery lost {at-most-once: lost(jobs)} jobs."
 lesson: |
-  Users hand in jobs, and a queue passes them on to a worker. After 20 s the
-  worker's process dies. It is back 10 s later. The jobs that wait are safe on the
-  disk of the queue. The question is what happens to the few that the worker had
-  at that moment.
+  Users submit jobs, and a queue passes them on to a worker. After 20 s the
+  worker's process crashes. It is back 10 s later. The jobs that wait are safe on
+  the disk of the queue. The question is what happens to the few that the worker
+  had at that moment.
 
-  at-least-once  The queue deletes a job when the worker says that it is done. The
-                 worker died before it could say so for the jobs in its hands.
-                 After the visibility time-out, 5 s here, the queue delivers them
+  at-least-once  The queue deletes a job when the worker acknowledges it. The
+                 worker crashed before it could acknowledge its jobs in progress.
+                 After the visibility timeout, 5 s here, the queue delivers them
                  again. Nothing is lost, but the worker may have finished some of
-                 them just before it died. These are done twice.
+                 them just before it crashed. These are done twice.
   at-most-once   The queue deletes a job before it delivers it. No job is done
-                 twice, and those in the worker's hands are lost.
-  hasty          Like at-least-once, but with a visibility time-out of 300 ms. A
+                 twice, and those in progress at the crash are lost.
+  hasty          Like "at-least-once", but with a visibility timeout of 300 ms. A
                  job takes 100 ms on average. Some take longer, or wait for their
                  turn at the worker, and are delivered again while the worker
                  still has them. So jobs are done twice without any crash. And
                  because that is more work, the backlog after the crash takes
                  longer to disappear.
 
-  The parameter prefetch limits the damage. The worker has at most 10 jobs at a
-  time, so at most 10 are lost or repeated when it dies. No variant delivers each
-  job exactly once, and none can: the queue cannot tell a dead worker from one
-  whose answer is late. Products that promise exactly-once delivery really deliver
-  at least once. Their workers recognise a job that comes again.
+  The setting `prefetch` limits the damage. The worker has at most 10 jobs at a
+  time, so at most 10 are lost or repeated when it crashes. No variant delivers
+  each job exactly once, and none can: the queue cannot tell a crashed worker from
+  one whose acknowledgement is late. Products that promise exactly-once delivery
+  really deliver at least once. Their workers recognise a job that comes again.
 links: {default: 1ms}
 systems:
   jobs: {kind: queue, prefetch: 10, visibility: 5s, calls: {worker: {}}}
@@ -50,7 +50,7 @@ expect:
   hasty: [lost(jobs) = 0, repeated(jobs) >= 20]
 figures:
   - {kind: bars, y: [lost(jobs), repeated(jobs)], by: variant, variants: [at-least-once, at-most-once], title: "Jobs that were lost, and jobs that may have been done twice"}
-  - {kind: timeline, y: backlog(jobs), by: variant, title: Jobs that wait or are at work}
+  - {kind: timeline, y: backlog(jobs), by: variant, title: Jobs that are queued or in progress}
 labels:
   variants: {at-least-once: At least once, at-most-once: At most once, hasty: Early redelivery}
   load: {users: users}

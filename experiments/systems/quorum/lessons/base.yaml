@@ -2,21 +2,21 @@ title: After a partition, when do the replicas converge?
 conclusion: "A partition left {nothing: unrepaired(store)} keys with divergent replicas. Hinted handoff repaired all of them in {hints: convergence(store, cut)}. Read repair missed {read-repair: unrepaired(store)} keys, because no client read them."
 lesson: |
   BASE stands for basically available, soft state, eventually consistent. The
-  store keeps answering, its copies may differ, and they should agree in the end.
-  But they agree only if something repairs them.
+  store keeps serving requests, its replicas may differ, and they should agree in
+  the end. But they agree only if something repairs them.
 
-  Six machines at two sites keep 400 keys, with three copies of each. One copy
-  is enough for a read or a write. For ten seconds, the sites cannot reach each
-  other. Both go on writing, so the copies diverge. The writers stop when the cut
-  ends, because new writes would hide the damage. The readers go on, but they
-  only ever read half of the keys.
+  Six machines at two sites keep 400 keys, with three replicas of each. One
+  replica is enough for a read or a write. For ten seconds, the sites cannot reach
+  each other. Both go on writing, so the replicas diverge. The writers stop when
+  the partition ends, because new writes would hide the damage. The readers go on,
+  but they only ever read half of the keys.
 
-  nothing       Nothing repairs the copies. They differ until the key is written
+  nothing       Nothing repairs the replicas. They differ until the key is written
                 again.
   hints         A machine that cannot deliver a write keeps it as a hint, and
-                delivers it when the cut is over (hinted hand-off). This is fast,
-                but it cannot refill a replica that has lost its disk.
-  read-repair   Each read compares the copies and updates the old ones. Soon the
+                delivers it when the partition is over (hinted handoff). This is
+                fast, but it cannot refill a replica that has lost its disk.
+  read-repair   Each read compares the replicas and updates the old ones. Soon the
                 readers see no old values, and the store looks healthy. But the
                 curve stops halfway: the keys that nobody reads stay divergent.
   anti-entropy  Every three seconds, each machine compares its keys with one other
@@ -60,41 +60,41 @@ labels:
   faults: {cut: partition}
 question:
   ask: >-
-    During a cut, both sides go on writing, so the copies of many keys differ. Then
-    the cut ends, and the writing stops. Clients go on reading the popular keys.
-    Each read compares the copies and updates the old ones (read repair). There is
-    no other repair. When do the copies of all keys agree?
+    During a partition, both sides go on writing, so the replicas of many keys differ.
+    Then the partition ends, and the writing stops. Clients go on reading the popular
+    keys. Each read compares the replicas and updates the old ones (read repair).
+    There is no other repair. When do the replicas of all keys agree?
   variants:
-    read-repair: reads mend the copies that they find
+    read-repair: reads repair the replicas that they find
     hints: undelivered writes are kept and sent later
   choices:
-    - As soon as the cut ends
+    - As soon as the partition ends
     - "Not at all: many keys still differ at the end"
     - After a few seconds of reading
   answer: 2
   because: >-
-    Read repair mends only what somebody reads. The readers soon see fresh values,
-    so the store looks healthy, but the other keys stay as the cut left them. Hints
+    Read repair fixes only what somebody reads. The readers soon see fresh values, so
+    the store looks healthy, but the other keys stay as the partition left them. Hints
     and anti-entropy reach those too.
 tour:
   - {at: cut, before: 500ms, point: copies of keys,
-     say: "Each column is one of 400 keys, with copies on three of the six machines. So far, the copies agree."}
+     say: "Each column is one of 400 keys, with replicas on three of the six machines. So far, the replicas agree."}
   - {at: cut, after: 2s, variant: hints, follow: {load: left, then: 50ms},
-     say: "During a partition, this store still acknowledges writes: it is basically available. The copies on the other side miss them."}
+     say: "During a partition, this store still acknowledges writes: it is basically available. The replicas on the other side miss them."}
   - {at: end of cut, before: 100ms, point: [copies of keys, divergent(store)],
-     say: "Both sites have taken writes for ten seconds, so the copies of most keys differ. Now the partition ends, and so does the writing."}
+     say: "Both sites have taken writes for ten seconds, so the replicas of most keys differ. Now the partition ends, and so does the writing."}
   - {at: end of handed-off, after: 1500ms, variant: hints, point: [copies of keys, divergent(store)],
-     say: "With hinted handoff, the machines kept the writes that they could not deliver. They have now sent them, and all copies agree: eventual consistency."}
+     say: "With hinted handoff, the machines kept the writes that they could not deliver. They have now sent them, and all replicas agree: eventual consistency."}
   - {at: start, after: 19s, variant: read-repair, follow: {load: readers, outcome: stale, then: 200ms},
-     say: "Read repair waits for a reader. This read still gets a stale answer, but it reveals the difference, and the stale copy is updated."}
+     say: "Read repair waits for a reader. This read still gets a stale value, but it reveals the difference, and the stale replica is updated."}
   - {at: end, variant: read-repair, point: [copies of keys, divergent(store)],
      say: "All keys that clients read have been repaired, so the store looks healthy. But the keys that nobody reads still differ."}
 challenge:
   task: >-
-    Make all copies agree within three seconds after the cut. In a second trial a
-    machine also loses its disk, and all copies must agree by the end of the run.
-    Anti-entropy is costly, so it may run at most every three seconds. Change hints,
-    repair and anti-entropy of the store under systems.
+    Make all replicas agree within three seconds after the partition. In a second
+    trial a machine also loses its disk, and all replicas must agree by the end of the
+    run. Anti-entropy is costly, so it may run at most every three seconds. Under
+    "systems", change the store's "hints", "repair" and "anti-entropy".
   variant: nothing
   may:
     systems.store.hints: ["off", coordinator, sloppy]

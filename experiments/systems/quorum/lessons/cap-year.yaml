@@ -1,19 +1,19 @@
 title: "A year of partitions: downtime or stale reads?"
 conclusion: "With frequent partitions, availability was {quorum: yield(east+west)} at QUORUM and {one: yield(east+west)} at ONE, where {one: stale(east+west)} of reads were stale. For real rates: nines sweep cap-year --year"
 lesson: |
-  Cassandra keeps three copies of each key: two in the east, one in the west.
+  Cassandra keeps three replicas of each key: two in the east, one in the west.
   Each site has half of the clients. During a partition, QUORUM fails all requests
-  in the west. ONE answers everybody, but neither site sees the other's writes.
+  in the west. ONE serves all clients, but neither site sees the other's writes.
   Once each key has been written again, half of all reads are stale.
 
-  In a plain run, a partition comes every minute, so that you can watch it. The
-  study has one a week, which lasts from 1 minute to 8 hours. Draw both curves
+  With `nines run`, a partition comes every minute, so that you can watch it. The
+  sweep has one a week, which lasts from 1 minute to 8 hours. Draw both curves
   with: nines sweep cap-year --year
 
-  With partitions of 1 hour, QUORUM answers 99.7% of a year's requests, and with
-  8 hours 97.6%. No stale read is seen. ONE shows no failed request at any
-  length, but with 8 hours about 3% of its reads are stale. The share that QUORUM
-  loses in answers, ONE loses in fresh reads.
+  With partitions of 1 hour, QUORUM serves 99.7% of a year's requests, and with 8
+  hours 97.6%. No stale read is seen. ONE shows no failed request at any length,
+  but with 8 hours about 3% of its reads are stale. About the same share of
+  requests fails with QUORUM as is stale with ONE.
 
   Short partitions do not make ONE consistent. With 1 minute, about 0.5% of its
   reads are still stale, nearly all of them while the network is healthy. A write
@@ -44,7 +44,7 @@ expect:
   quorum: [stale(east+west) = 0%]
   one: [yield(east+west) = 100%, stale(east+west) > 0%]
 figures:
-  - {kind: timeline, y: [yield(east), yield(west)], by: variant, title: Who is answered during partitions}
+  - {kind: timeline, y: [yield(east), yield(west)], by: variant, title: Who is served during partitions}
   - {kind: timeline, y: stale(east+west), by: variant, title: Stale reads during partitions}
   - {kind: curve, x: faults.cut.for, y: yield(east+west), x-label: length of a partition, title: Availability by the length of partitions}
 labels:
@@ -55,7 +55,7 @@ question:
   ask: >-
     Two replicas are at site E and one at site W. Each site has half of the users, and
     every request needs a majority. Once a week, a partition separates the sites for
-    an hour. What share of a year's requests is answered?
+    an hour. What share of a year's requests is served?
   variants:
     quorum: a request waits for two of the three replicas
     one: a request waits for the nearest replica
@@ -66,18 +66,18 @@ question:
     all requests are lost. That equals 26 hours of downtime a year.
 tour:
   - {at: cut, after: 8s, variant: quorum, point: W, follow: {load: west, verb: read, outcome: failed},
-     say: "A partition leaves the replica at W alone. One of three is no majority, so this read fails."}
+     say: "A partition leaves the replica at W alone. One of three is not a majority, so this read fails."}
   - {at: cut, after: 14s, variant: one, point: W, follow: {load: west, verb: read, outcome: stale},
-     say: "Here the replica at W answers by itself. It has missed the writes at E, so this read is stale."}
+     say: "Here the replica at W responds by itself. It has missed the writes at E, so this read is stale."}
   - {at: start, after: 260s, point: [yield(east+west), stale(east+west)],
      say: "Each partition has the same price. Either about half of all requests fail, or about half of all reads are stale."}
   - {at: end, point: year,
      say: "Now suppose one partition a week. If it lasts an hour, the choice is between 26 hours of downtime a year and about 0.7% stale reads."}
 challenge:
   task: >-
-    The choice can be made for each kind of request. Users at E must always be answered,
-    and never with stale data. Users at W accept stale data, but all their reads must be
-    answered. Give the loads a read-level or a write-level: one, quorum or all.
+    The choice can be made for each kind of request. Users at E must always be served,
+    and never with stale data. Users at W accept stale data, but all their reads must
+    be served. Give the workloads a read-level or a write-level: one, quorum or all.
   variant: quorum
   may:
     load.east.read-level: [one, quorum, all]

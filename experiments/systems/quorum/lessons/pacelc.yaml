@@ -1,29 +1,29 @@
 title: Nothing is broken. What does a fresh read cost?
 conclusion: "Reading one replica took {n3-r1-w1: latency(users, reads)}, but {n3-r1-w1: stale(users)} of reads were stale. With majority reads and writes, a read took {n3-r2-w2: latency(users, reads)}, and {n3-r2-w2: stale(users)} were stale."
 lesson: |
-  The CAP theorem is about partitions. PACELC (Abadi 2012) adds the other days:
+  The CAP theorem is about partitions. PACELC (Abadi 2012) adds normal operation:
   if there is a partition (P), choose availability (A) or consistency (C); else
   (E), choose latency (L) or consistency (C).
 
-  N distant sites each have a copy of two busy keys. A read waits for R copies,
-  and a write for W. The users are at A, and other people write at B. Nothing
-  fails, and all clocks are right.
+  N distant sites each have a replica of two busy keys. A read waits for R
+  replicas, and a write for W. The users are at A, and other people write at B.
+  Nothing fails, and all clocks are right.
 
-  n3-r1-w1  Nobody waits for another site. A read misses the writes that are
-            still on their way.
-  n3-r1-w2  Writes wait for a second copy. By then most have reached A, too.
-  n3-r1-w3  R + W > N, so each read meets a copy with the last acknowledged write.
-            Writes wait for the slowest site. This is a good choice if writes
-            are rare and sites stay up.
+  n3-r1-w1  Nobody waits for another site. A read misses the writes that are still
+            on their way.
+  n3-r1-w2  Writes wait for a second replica. By then most have reached A, too.
+  n3-r1-w3  R + W > N, so each read reaches a replica with the last acknowledged
+            write. Writes wait for the slowest site. This is a good choice if
+            writes are rare and sites stay up.
   n3-r2-w2  Majorities. Reads are fresh, and everybody waits for another site.
   n3-r3-w1  Writes are fast, and reads wait for the slowest site.
-  n5-r2-w2  The same R and W with five copies. The fastest of four other sites
-            answers sooner than the fastest of two. But R + W > N no longer
-            holds, and a few reads are outdated.
+  n5-r2-w2  The same R and W with five replicas. The fastest of four other sites
+            responds sooner than the fastest of two. But R + W > N no longer
+            holds, and a few reads are stale.
   n5-r3-w3  Majorities of five. Reads are fresh again, and slower.
 
-  Fresh is less than linearizable: one read may see an unfinished write that the
-  next read does not see.
+  Fresh reads are a weaker guarantee than linearizability: one read may see an
+  unfinished write that the next read does not see.
 
 sites: {A: 1, B: 1, C: 1}
 links: {default: "lognormal(40ms, 0.8)", local: "lognormal(500us, 0.3)"}
@@ -58,12 +58,12 @@ figures:
   - {kind: frontier, x: latency(users), y: stale(users), by: variant, title: "Fresh reads cost time, even if nothing fails"}
 question:
   ask: >-
-    Three distant sites each have a copy of the data, and nothing fails. To be fast,
-    a read waits only for the nearest copy. For how many copies must a write wait,
-    so that no read misses an acknowledged write?
+    Three distant sites each have a replica of the data, and nothing fails. To be
+    fast, a read waits only for the nearest replica. For how many replicas must a
+    write wait, so that no read misses an acknowledged write?
   variants:
-    n3-r1-w2: a read waits for one copy, and a write for two of three
-    n3-r1-w3: a read waits for one copy, and a write for all three
+    n3-r1-w2: "a read waits for one replica, and a write for two of three"
+    n3-r1-w3: "a read waits for one replica, and a write for all three"
   choices:
     - One, because nothing fails
     - Two, which is a majority
@@ -71,9 +71,9 @@ question:
     - No number is enough
   answer: 3
   because: >-
-    A read is sure to be fresh only if it meets a copy that the write has waited
-    for: R + W > N. If a read takes one copy, a write needs all. So somebody waits
-    for distant sites even on a good day, either the readers or the writers.
+    A read is sure to be fresh only if it reaches a replica that the write has waited
+    for: R + W > N. If a read takes one replica, a write needs all. So somebody waits
+    for distant sites even when nothing fails, either the readers or the writers.
 labels:
   variants:
     n3-r1-w1: Read 1, write 1 of 3
@@ -88,15 +88,16 @@ tour:
   - {at: start, after: 8800ms, variant: n3-r1-w2, follow: {load: others, verb: write, key: 0},
      say: "Nothing is broken. This write is acknowledged as soon as two replicas have it, while it is still on its way to A."}
   - {at: start, after: 8870ms, variant: n3-r1-w2, follow: {load: users, verb: read, key: 0, outcome: stale},
-     say: "Just afterwards, a user reads that key at A. The answer is fast, but stale."}
+     say: "Just afterwards, a user reads that key at A. The response is fast, but stale."}
   - {at: start, after: 9862ms, follow: {load: others, verb: write, key: 1},
      say: "Compare the same write in both stores. Waiting for all three replicas takes longer, but then no read can miss it."}
   - {at: start, after: 10500ms, point: [stale(users), "latency(users, writes)"],
      say: "Either some reads are stale, or writes are slower. Even without a partition, consistency costs latency."}
 challenge:
   task: >-
-    Now writes must be fast: 5 ms at most, on average. Reads may be slow, but none may be
-    stale. Set read and write of the store, the numbers of replicas that each waits for.
+    Now writes must be fast: 5 ms at most, on average. Reads may be slow, but none may
+    be stale. Set the store's "read" and "write", the numbers of replicas that each
+    waits for.
   may:
     systems.store.read: any
     systems.store.write: any

@@ -2,10 +2,10 @@ title: The leader crashes. How long does the election take?
 conclusion: 'With election timeouts of 150 to 300 ms ("usual"), there was no leader for {usual: recovery(no-leader)}. Nearly equal timeouts caused split votes, and raised that to {nearly-equal: recovery(no-leader)}.'
 lesson: |
   The leader of a Raft group sends heartbeats. A member that hears none until its
-  time-out becomes a candidate and asks for votes. Each member has one vote in a
+  timeout becomes a candidate and requests votes. Each member has one vote in a
   term, and a candidate votes for itself. If too many start at once, nobody gets a
-  majority. This is a split vote, and all wait for another time-out. So each member
-  draws its time-out at random, and usually one is well ahead of the others.
+  majority. This is a split vote, and all wait for another timeout. So each member
+  draws its timeout at random, and usually one is well ahead of the others.
 
   Five members run basic Raft, without pre-vote. A message takes about 5 ms. The
   leader crashes after one second. The times in the conclusion are medians.
@@ -19,7 +19,7 @@ lesson: |
   long          1 to 2 s, as in etcd. It tolerates pauses and slow networks, and
                 each crash costs more than a second.
 
-  Make the range of the time-outs ten times the latency, or more.
+  Make the range of the timeouts ten times the network latency, or more.
 
 sites: {A: 5}
 links: {default: "lognormal(5ms, 0.2)"}
@@ -47,13 +47,13 @@ expect:
   short: [leaderless(store) <= 150ms]
   long: [leaderless(store) >= 900ms]
 figures:
-  - {kind: distribution, y: leaderless(store), by: variant, title: Nearly equal time-outs make elections slow}
+  - {kind: distribution, y: leaderless(store), by: variant, title: Nearly equal timeouts make elections slow}
   - {kind: bars, y: count(split-vote), title: Split votes after one crash}
 labels:
   variants:
-    nearly-equal: Time-out 150–155 ms
-    usual: Time-out 150–300 ms
-    short: Time-out 50–100 ms
-    long: Time-out 1–2 s
+    nearly-equal: Timeout 150–155 ms
+    usual: Timeout 150–300 ms
+    short: Timeout 50–100 ms
+    long: Timeout 1–2 s
   load: {users: users}
   faults: {crash: leader crash}

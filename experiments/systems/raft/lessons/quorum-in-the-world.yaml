@@ -6,16 +6,17 @@ lesson: |
   for the other one.
 
   The members are in Virginia (us), the Netherlands (eu) and Singapore (ap). Each
-  region has equally many users. Round trips take 85 ms between us and eu, 162 ms
-  between eu and ap, and 223 ms between us and ap.
+  region has equally many users. Round trips take 85 ms between "us" and "eu",
+  162 ms between "eu" and "ap", and 223 ms between "us" and "ap".
 
-  us  The leader commits in 85 ms, together with eu. Asia is far away.
+  us  The leader commits in 85 ms, together with "eu". Asia is far away.
   eu  The leader also commits in 85 ms, but it is closer to Asia. This is the best
       place for the average user.
   ap  Each commit takes 162 ms. Only the users in Asia gain.
 
-  Put the leader near a follower and near most users. The key prefer brings it back
-  there after a failure. Try --set load.america.open=40/s to move the best place.
+  Put the leader near a follower and near most users. The setting `prefer` moves
+  leadership back there after a failure. Try --set load.america.open=40/s to see
+  more users in America change the best location.
 
 sites: {us: 1, eu: 1, ap: 1}
 links: {matrix: cloud-regions, local: "lognormal(250us, 0.2)"}
@@ -42,7 +43,7 @@ expect:
   ap: [latency(asia) <= 170ms, latency(america+europe+asia) >= 270ms]
 figures:
   - {kind: bars, y: latency(america+europe+asia), title: The average write is fastest with the leader in Europe}
-  - {kind: bars, y: [latency(america), latency(europe), latency(asia)], title: Each region is fastest with the leader at home}
+  - {kind: bars, y: [latency(america), latency(europe), latency(asia)], title: Each region is fastest with the leader in that region}
 labels:
   variants: {us: Leader in America, eu: Leader in Europe, ap: Leader in Asia}
   load: {europe: users in Europe, america: users in America, asia: users in Asia}

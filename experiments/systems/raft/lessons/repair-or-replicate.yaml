@@ -9,9 +9,10 @@ lesson: |
   failures still stop the group, and there are six pairs of machines instead of
   three. Only a fifth replica lets the group survive two failures.
 
-  In a plain run, a machine lives 2 minutes, so that you can watch it fail. In
-  the study it lives 30 days, and a repair takes 1 to 16 hours. Draw its curves
-  with: nines sweep repair-or-replicate --year --goal 99.99%
+  With `nines run`, a machine's mean time to failure (MTTF) is 2 minutes, so that
+  you can watch it fail. In the sweep, the MTTF is 30 days, and a repair takes 1
+  to 16 hours. Draw its curves with:
+  nines sweep repair-or-replicate --year --goal 99.99%
 
   With repairs of 4 hours, three replicas are down for about 50 minutes a year,
   four for about 100, and five for about 1. With 2 hours, three are down for about
@@ -36,7 +37,7 @@ study:
   axes:
     faults.wear.repair: [exponential(1h), exponential(2h), exponential(4h), exponential(8h), exponential(16h)]
     faults.wear.life: [exponential(30d)]
-  skip: [{variant: faster}] # along the axis it is the same as three
+  skip: [{variant: faster}] # the sweep sets the repair time, so this variant would equal "three"
   replications: 12
   primary: yield(users)
 expect: [invariants(db)]

@@ -6,18 +6,18 @@ lesson: |
   the sector arrives (half a turn, 4.2 ms at 7200 rpm). Then the disk reads
   150 MB/s. A block of 4 KiB takes 9.7 ms, and only 0.03 ms of that is reading.
 
-  random        4 KiB from random places: a hundred blocks a second, 0.4 MB/s.
+  random        4 KiB from random positions: a hundred blocks a second, 0.4 MB/s.
   random-64KiB  Sixteen times as much data in nearly the same time.
   random-1MiB   The larger a request, the less the arm matters.
   sequential    64 KiB at a time, each where the last one ended. The arm never
                 moves. The disk reads 150 MB/s, about 355 times as much as at
                 random.
-  ssd           4 KiB from random places without an arm, for comparison.
+  ssd           4 KiB from random positions without an arm, for comparison.
 
   This factor is why databases write logs, and why file systems keep files
   together. It is why a full copy of a disk takes hours, and a repair in random
-  order would take weeks. And if two programs read from the same disk, each in
-  order, the arm must jump between them, and both become slow.
+  order would take weeks. And if two programs read from the same disk, each
+  sequentially, the arm must jump between them, and both become slow.
 
 links: {default: 10us}
 systems:
@@ -53,7 +53,7 @@ reference:
   - {variants: [random, random-64KiB, random-1MiB], measure: throughput(drive), formula: systems.drive.block / 1MB / (5.5ms + 0.5 / 120/s + systems.drive.block / 150MB/s + 2 * links.default.latency), relative: 2%, source: "mean seek + half a turn + transfer, of a 7200 rpm disk"}
   - {variants: [random, random-64KiB, random-1MiB], measure: iops(drive), formula: 1 / (5.5ms + 0.5 / 120/s + systems.drive.block / 150MB/s + 2 * links.default.latency), relative: 2%, source: "mean seek + half a turn + transfer, of a 7200 rpm disk"}
 figures:
-  - {kind: bars, y: throughput(drive), by: variant, title: "What comes out of one disk, MB/s"}
+  - {kind: bars, y: throughput(drive), by: variant, title: "Read throughput of one disk, MB/s"}
   - {kind: distribution, y: latency(reader), by: variant, variants: [random, random-64KiB, random-1MiB, ssd], title: How long a read takes}
 labels:
   variants:

@@ -2,30 +2,31 @@ title: "Wider erasure codes: more durable at the same cost"
 conclusion: "The chance of data loss in a year was {raid-5: P(loss)} with 2 data disks + 1 parity disk per group. At the same cost, it was {raid-6: P(loss)} with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
 lesson: |
   Twenty-four disks are full of data, and the data must survive a year in which
-  disks fail. These disks live only 3,000 hours, a hundred times less than real
-  ones, so that losses can be counted at all. A repair takes a day. P(loss) is the
-  share of runs in which any of the data was lost.
+  disks fail. Their mean time to failure is only 3,000 hours, a hundred times less
+  than that of real disks, so that losses can be counted at all. A repair takes a
+  day. P(loss) is the share of runs in which any of the data was lost.
 
-  mirror  keeps everything on two disks, and copies-3 on three. They need 100 %
-          and 200 % more disks.
-  raid-5  has twelve groups of 2 + 1 disks, raid-6 six of 4 + 2, rs-6-3 four of 6
-          + 3, and rs-12-6 two of 12 + 6. All four need 50 % more disks.
+  mirror  keeps everything on two disks, and "copies-3" on three. They need 100%
+          and 200% more disks.
+  raid-5  has twelve groups of 2 + 1 disks, "raid-6" six of 4 + 2, "rs-6-3" four
+          of 6 + 3, and "rs-12-6" two of 12 + 6. All four need 50% more disks.
 
   The last four have the same overhead, but not the same durability. A group that
   survives one loss in three disks is far worse than one that survives six in
   eighteen, because in a larger group many disks must be missing at the same time.
-  The price is repair. To replace one lost piece, a mirror reads one disk, and
-  rs-12-6 reads twelve.
+  The price is repair traffic. To replace one lost piece, a mirror reads one disk,
+  and "rs-12-6" reads twelve.
 
-  serial  is raid-6 with one repair at a time, instead of all at once. A group
-          that survives two dead disks loses log10(2!) = 0.3 nines by this. One
-          that survives four loses log10(4!) = 1.4. Most papers do not say which
-          of the two they mean, so always ask.
+  serial  is "raid-6" with one repair at a time, instead of all at once. A group
+          that survives two failed disks loses log10(2!) = 0.3 nines of durability
+          this way. One that survives four loses log10(4!) = 1.4. Most papers do
+          not say which of the two they mean, so always ask.
 
-  With rs-12-6, no run here loses anything. After n runs without a loss, counting
-  only says that the chance is below about 3/n. So where the runs show too few
-  losses, nines computes the chance instead: see nines explain rare. That works
-  for real disks too. Try --set 'faults.wear.life=weibull(1.12, 461386h)'.
+  With "rs-12-6", no run here loses anything. After n runs without a loss,
+  counting only says that the chance is below about 3/n. So where the runs show
+  too few losses, nines computes the chance instead: see `nines explain rare`.
+  That works for real disks too. Try
+  --set 'faults.wear.life=weibull(1.12, 461386h)'.
 
 systems:
   array: {kind: raid, fidelity: counters, capacity: 1TB, chunk: 1MiB, level: 6, disks: 6, arrays: 6}
@@ -74,7 +75,7 @@ reference:
     relative: 10%
     source: disks × time / (life + repair)
 figures:
-  - {kind: nines, y: P(loss), title: "Nines of a year without a loss, at accelerated rates"}
+  - {kind: nines, y: P(loss), title: "Annual durability in nines, at accelerated failure rates"}
   - {kind: nines, x: faults.wear.repair.time, y: P(loss), title: "What a slow repair costs, at accelerated rates"}
 labels:
   variants:

@@ -1,34 +1,36 @@
 title: Does a parity disk wear out first?
 conclusion: "On RAID 4, the parity disk did {raid-4: busiest(twin)} of the work of five disks, and wore out. On RAID 5, the busiest disk did {raid-5: busiest(twin)}, and did not wear out."
 lesson: |
-  An SSD takes only so many bytes in its life. Here each of five disks is worn out
-  after 2 MiB. Clients write about 1,000 blocks of 4 KiB in ten seconds. Then a data
-  disk dies, and clients read. A second array, twin, gets the same load and has no
-  faults. It shows how the work is spread.
+  An SSD can write only a limited number of bytes before it wears out. Here each
+  of five disks is worn out after 2 MiB. Clients write about 1,000 blocks of 4 KiB
+  in ten seconds. Then a data disk fails, and clients read. A second array,
+  "twin", gets the same load and has no faults. It shows how the work is spread.
 
-  raid-3  Each block is cut over all four data disks, and the parity has a disk of its
-          own. A write puts 1 KiB on each of the five. They wear alike, and would last
-          for 2,048 writes. The price is that every request needs all data disks.
+  raid-3  Each block is striped over all four data disks, and the parity has a
+          disk of its own. A write puts 1 KiB on each of the five. They wear
+          alike, and would last for 2,048 writes. The price is that every request
+          needs all data disks.
   raid-4  Each block is whole on one disk, and the parity has a disk of its own. A
-          write puts 4 KiB on one data disk and 4 KiB on the parity disk. That disk
-          gets half of all bytes, and is worn out after 512 writes.
-  raid-5  The same, but the parity rotates. Each disk gets a fifth of all bytes, and
-          would last for about 1,280 writes.
+          write puts 4 KiB on one data disk and 4 KiB on the parity disk. That
+          disk gets half of all bytes, and is worn out after 512 writes.
+  raid-5  The same, but the parity rotates. Each disk gets a fifth of all bytes,
+          and would last for about 1,280 writes.
 
   Many books say that RAID 3 wears out its parity disk. They mean whole blocks with a
   parity disk, which Patterson, Gibson and Katz (1988) and nines call level 4.
 
-  The writers of raid-4 notice nothing. The array goes on without parity, so a write
-  takes one disk request instead of four. The damage shows when the data disk dies.
-  What was on it can no longer be computed.
+  The writers in variant "raid-4" notice nothing. The array goes on without
+  parity, so a write takes one disk request instead of four. The damage shows when
+  the data disk fails. What was on it can no longer be computed.
 
-  Even wear has a danger, too. All disks of raid-5 wear out at nearly the same time.
-  To see it, add
+  Uniform wear has a danger, too. All disks in variant "raid-5" wear out at nearly
+  the same time. To see it, add
 
     --set load.writers.open=200/s
 
-  Not modelled: a real SSD writes more than it is asked to, and does not fail at an
-  exact count. A hard disk hardly wears by writing. There the parity disk is only slow.
+  Not modelled: a real SSD writes more than it is asked to, and does not fail at
+  an exact count. A hard disk hardly wears by writing. There the parity disk is
+  only a bottleneck.
 links: {default: 10us}
 systems:
   array: {kind: raid, level: 5, disks: 5, capacity: 1MiB}
@@ -57,7 +59,7 @@ expect:
 figures:
   - {kind: bars, y: busiest(twin), by: variant, title: The share of the work that the busiest of five disks gets}
   - {kind: timeline, y: "ios(array, writes)", by: variant, bucket: 500ms, title: "Disk requests for a write: RAID 4 stops writing parity"}
-  - {kind: bars, y: yield(readers), by: variant, title: Reads that succeed after a data disk has died}
+  - {kind: bars, y: yield(readers), by: variant, title: Reads that succeed after a data disk has failed}
 labels:
   variants:
     raid-3: RAID 3, split blocks

@@ -16,17 +16,17 @@ lesson: |
 
   "For data" is the share of the disks that users can fill. "Read" and "write" are
   the disk requests for one small request. "Whole stripe" has those for reading a
-  stripe, and those for writing it. "Survives" is how many disks can die without a
-  loss, whichever they are.
+  stripe, and those for writing it. "Survives" is how many disks can fail without
+  a loss, whichever they are.
 
-  A write on raid-5 takes four disk requests. This is the small-write penalty: the
-  array reads the old data and the old parity, and writes both anew. raid-4 pays
+  A write on RAID 5 takes four disk requests. This is the small-write penalty: the
+  array reads the old data and the old parity, and writes both anew. RAID 4 pays
   the same, but all its parity is on one disk. That disk gets half of all writes
   (busiest), and the array waits for it.
 
-  After five seconds a disk dies. raid-0 loses data. The others go on serving.
-  With parity, they compute what was on the dead disk from all other disks, which
-  makes reads expensive. A mirror just reads a copy, which costs nothing.
+  After five seconds a disk fails. RAID 0 loses data. The others go on serving.
+  With parity, they compute what was on the failed disk from all other disks,
+  which makes reads expensive. A mirror just reads a copy, which costs nothing.
   Meanwhile the array writes the missing data to a spare disk, and may use half of
   its time for this. Clients notice that, and it is the price of a short repair.
   Nobody ever reads a wrong byte.
@@ -114,10 +114,10 @@ reference:
   - {measure: "ios(array, reads, before dead)", formula: "raid-read(systems.array.level, systems.array.disks)", relative: 0.1%}
   - {measure: "ios(array, writes, before dead)", formula: "raid-write(systems.array.level, systems.array.disks)", relative: 0.1%}
 figures:
-  - {kind: bars, y: "ios(array, writes, before dead)", title: Requests of disks for one small write}
-  - {kind: timeline, y: iops(array), by: variant, variants: [raid-1, raid-3, raid-5, raid-6, raid-10], bucket: 500ms, title: "Requests a second: a disk dies, a spare is rebuilt"}
+  - {kind: bars, y: "ios(array, writes, before dead)", title: Disk requests for one small write}
+  - {kind: timeline, y: iops(array), by: variant, variants: [raid-1, raid-3, raid-5, raid-6, raid-10], bucket: 500ms, title: "Requests a second: a disk fails, a spare is rebuilt"}
   - {kind: timeline, y: "latency(users, p50)", by: variant, variants: [raid-1, raid-3, raid-5, raid-6, raid-10], bucket: 500ms, title: How long a client waits}
-  - {kind: bars, y: "iops(array, before dead)", title: "Small requests a second, 70 % reads"}
+  - {kind: bars, y: "iops(array, before dead)", title: "Small requests a second, 70% reads"}
 labels:
   variants:
     raid-0: RAID 0
@@ -155,15 +155,15 @@ tour:
   - {at: start, after: 3s, variant: raid-6, point: disk requests of the last write,
      say: "RAID 6 reads the three other data blocks, computes P and Q anew, and writes them with the new block: six requests. Reading the old block, P and Q instead would cost the same."}
   - {at: dead, after: 20ms, point: stripes on the disks,
-     say: "Disk 2 has died, and the spare is still empty. No data is lost, because each missing block can be computed from the rest of its stripe."}
+     say: "Disk 2 has failed, and the spare is still empty. No data is lost, because each missing block can be computed from the rest of its stripe."}
   - {at: dead, after: 9s, point: [stripes on the disks, rebuild of],
-     say: "The array rebuilds the dead disk on the spare, stripe by stripe, and is about half done. If a second disk died now, RAID 5 would lose data, and RAID 6 would not."}
+     say: "The array rebuilds the failed disk on the spare, stripe by stripe, and is about half done. If a second disk failed now, RAID 5 would lose data, and RAID 6 would not."}
 challenge:
   task: >-
-    In an array of smaller disks, two die at once, and a third dies 1.7 seconds
+    In an array of smaller disks, two fail at once, and a third fails 1.7 seconds
     later. There is one spare. Lose no data, and keep at least 60% of the space for
-    data. Change the array under systems: its level, and rebuild, which is the share
-    of the time that a rebuild may use.
+    data. Under "systems", change the array's "level", and "rebuild", which is the
+    share of the time that a rebuild may use.
   variant: raid-5
   may:
     systems.array.level: [0, 1, 3, 4, 5, 6, 10]

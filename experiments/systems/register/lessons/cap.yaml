@@ -3,31 +3,32 @@ conclusion: 'On the minority side of a partition, a majority quorum ("abd") serv
 lesson: |
   Five machines keep the same keys: two at site A, three at site B. A run lasts a
   minute. For twenty seconds of it, the sites cannot reach each other. This is
-  called a partition, or a cut. Whoever designs the store must choose beforehand
+  called a network partition. Whoever designs the store must choose beforehand
   what its clients get in that time (Gilbert and Lynch 2002):
 
-  abd           (Attiya, Bar-Noy and Dolev) always needs answers from a majority,
-                that is, from three machines. During the cut site A has only two,
-                so its clients get errors. Nobody ever gets a wrong answer, but
-                the store is not available in the sense of the CAP theorem.
-                Clients who belong to no site (roaming) hardly notice, because
-                they just go to B.
-  one           answers as soon as one machine has answered. Everybody is served
-                during the cut, but A reads values that B replaced long ago.
-                Without a cut, reads are still stale for as long as a message
-                takes. This is the "else" of PACELC (Abadi 2012): less consistency
-                buys lower latency.
-  majority-lww  also asks a majority for every read and every write. If two writes
-                compete, the one with the later time wins (last writer wins). One
-                clock is 10 ms fast. This store is neither linearizable nor
-                available. A is refused during the cut, and values are lost or
-                read out of order, with or without a cut. Two majorities always
-                have a machine in common, but that is not enough to make a store
-                linearizable.
+  abd           (Attiya, Bar-Noy and Dolev) always needs responses from a
+                majority, that is, from three machines. During the partition site
+                A has only two, so its clients get errors. No client ever reads a
+                stale value, but the store is not available in the sense of the
+                CAP theorem. Clients who belong to no site ("roaming") hardly
+                notice, because they just go to B.
+  one           responds as soon as one replica has responded. Everybody is served
+                during the partition, but A reads values that B replaced long ago.
+                Without a partition, reads are still stale for as long as a
+                message takes. This is the "else" of PACELC (Abadi 2012): less
+                consistency buys lower latency.
+  majority-lww  also waits for a majority for every read and every write. If two
+                writes compete, the one with the later timestamp wins (last writer
+                wins). One clock is 10 ms fast. This store is neither linearizable
+                nor available. Requests at A fail during the partition, and values
+                are lost or read out of order, with or without a partition. Two
+                majorities always have a machine in common, but that is not enough
+                to make a store linearizable.
 
-  The test clients (theorem) act out the proof of the CAP theorem. One second into
-  the cut, a client at B writes a key and gets an answer. Then a client at A reads
-  the key. The store can only give it the old value, or no value.
+  The test clients (workload "theorem") act out the proof of the CAP theorem. One
+  second into the partition, a client at B writes a key and gets an
+  acknowledgement. Then a client at A reads the key. The store can only give it
+  the old value, or no value.
 
 sites: {A: 2, B: 3}
 links: {default: "lognormal(10ms, 0.4)", local: "lognormal(500us, 0.3)"}
@@ -93,10 +94,10 @@ reference:
   - {measure: yield(right), expected: 100%, tolerance: 0.5%, source: the majority is served in a partition}
   - {variants: abd, measure: yield(left+right), formula: 1 - faults.cut.for / (measure.to - measure.from) * load.left.open / (load.left.open + load.right.open), tolerance: 0.5%, source: 1 − f·m (yield in one partition episode)}
 figures:
-  - {kind: timeline, y: [yield(left), yield(right)], by: variant, variants: [abd, one, majority-lww], title: What clients get while two sites are cut off}
-  - {kind: timeline, y: stale(left+right), by: variant, variants: [abd, one, majority-lww], title: What they are told}
-  - {kind: plane, fault: cut, y: yield(left+right), x: stale(left+right), variants: [abd, one, majority-lww], title: "Who is answered, and who is told the truth"}
-  - {kind: distribution, y: latency(roaming), by: variant, variants: [abd, one, majority-lww], title: What an answer costs}
+  - {kind: timeline, y: [yield(left), yield(right)], by: variant, variants: [abd, one, majority-lww], title: Availability at each site during the partition}
+  - {kind: timeline, y: stale(left+right), by: variant, variants: [abd, one, majority-lww], title: Stale reads}
+  - {kind: plane, fault: cut, y: yield(left+right), x: stale(left+right), variants: [abd, one, majority-lww], title: "Availability against stale reads"}
+  - {kind: distribution, y: latency(roaming), by: variant, variants: [abd, one, majority-lww], title: Latency of the roaming clients}
 labels:
   variants:
     abd: Majority quorum
@@ -110,41 +111,43 @@ labels:
 question:
   ask: >-
     Five machines keep the same data: two at site A, three at site B. Every read and
-    every write asks a majority of them. Then the sites cannot reach each other.
-    What do clients get who can only ask the machines at A?
+    every write needs a majority of them. Then the sites cannot reach each other. What
+    happens to clients that can reach only the machines at A?
   variants:
     abd: waits for three of the five replicas
     one: waits only for the first replica
   choices:
-    - Right answers, but more slowly
-    - Answers at once, but some are outdated
-    - Answers to reads, and errors for writes
+    - Correct responses, but more slowly
+    - Immediate responses, but some are stale
+    - Reads succeed, and writes fail
     - Errors for reads and writes alike
   answer: 4
   because: >-
-    Two machines of five are no majority. They cannot know what B has written, so
-    even a read must fail. The store gives no wrong answer, and pays with its
-    availability at A. A store that asks one machine makes the opposite choice.
+    Two machines of five are not a majority. They cannot know what B has written, so
+    even a read must fail. The store never returns a stale value, and pays with its
+    availability at A. A store that waits for only one machine makes the opposite
+    choice.
 tour:
   - {at: start, after: 5s, variant: abd, follow: {load: theorem, verb: write, then: 100ms},
      say: "A client writes 4. Its replica asks the others for their versions, and then sends them the value. Once three of the five have stored it, the write is acknowledged."}
   - {at: start, after: 7s, follow: {load: left, verb: read},
-     say: "A client at site A reads. The quorum must reach the distant site B twice: to find the newest value, and to store it on a majority. One replica alone answers at once."}
+     say: "A client at site A reads. The quorum must reach the distant site B twice: to find the newest value, and to store it on a majority. One replica alone responds at once."}
   - {at: cut, follow: {load: theorem, verb: write, then: 50ms},
      say: "A network partition separates the sites. Site B still has a majority and accepts the new value 8, but site A never hears of it."}
   - {at: cut, variant: abd, follow: {load: theorem, verb: read},
-     say: "Now a client at A reads that key. Two replicas are no majority, so this store refuses: it stays consistent, but is not available."}
+     say: "Now a client at A reads that key. Two replicas are not a majority, so this store refuses: it stays consistent, but is not available."}
   - {at: cut, variant: one, follow: {load: theorem, verb: read, then: 600ms},
-     say: "The other store answers the same read at once, but with the old value 4. It stays available, but is not consistent."}
+     say: "The other store serves the same read at once, but with the old value 4. It stays available, but is not consistent."}
   - {at: end of cut, before: 1500ms, point: curves,
-     say: "For as long as the partition lasts, site A gets either no answers or many stale ones. Every store must choose: this is the CAP theorem."}
+     say: "For as long as the partition lasts, site A gets either errors or many stale reads. Every store must choose: this is the CAP theorem."}
 challenge:
   task: >-
-    Site A has become the important one. Serve its clients (left) all through the
-    cut, and keep the store linearizable. Use five machines or fewer. In a second
-    trial there is no cut, but two machines crash, and the roaming clients must
-    still be served. Change the store under systems. For example, replicas: {A: 1,
-    B: 2} says where its machines are. Each site must keep at least one.
+    Site A has become the important one. Serve its clients ("left") all through the
+    partition, and keep the store linearizable. Use five machines or fewer. In a
+    second trial there is no partition, but two machines crash, and the roaming
+    clients must still be served. Change the store under "systems". For example,
+    replicas: {A: 1, B: 2} says where its machines are. Each site must keep at least
+    one.
   variant: abd
   may:
     systems.store.replicas: any

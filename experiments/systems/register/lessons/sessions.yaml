@@ -8,29 +8,30 @@ lesson: |
   read-your-writes     I see the comment that I have just posted.
   monotonic-reads      A comment that I have seen does not disappear.
   monotonic-writes     If I see your second comment, I also see your first.
-  writes-follow-reads  If I see your answer, I also see the question.
+  writes-follow-reads  If I see your reply, I also see the question.
   causal               If I see something, I also see all that led to it.
 
   Which of them survive depends on where users read and write:
 
-  majority  Every operation asks two of the three replicas (abd). All five hold.
+  majority  Every operation waits for two of the three replicas (abd). All five
+            hold.
   primary   Every operation goes to the primary at site A. All five hold.
   backups   Writes go to the primary. Reads go to the nearest replica, and the
-            backups are 200 ms behind. Users miss their own writes. But a backup
-            applies all writes in one order, so the other three session
-            guarantees hold.
+            standbys are 200 ms behind. Users miss their own writes. But a standby
+            applies all writes in one order, so the other three session guarantees
+            hold.
   readers   The same, but users at B and C only read. Most of their reads are
             stale, and yet all five hold. Causal does not mean fresh.
   nearest   Users read and write at the nearest replica, and the last writer wins.
             They see their own writes. But writes overtake each other on the way
-            to other sites, so an answer can arrive before its question.
+            to other sites, so a reply can arrive before its question.
   moving    The same, but the replica at B is cut off from the others and then
-            crashes. Its users move to another replica after 20 ms, and later
-            come back. None of the five holds.
+            crashes. Its users move to another replica after 20 ms, and later come
+            back. None of the five holds.
 
-  Only moving has faults. The guarantees of backups and readers also last only
-  while each user stays with one replica, and those of primary only until a
-  fail-over loses writes. A run without a violation is no proof.
+  Only variant "moving" has faults. The guarantees of "backups" and "readers" also
+  last only while each user stays with one replica, and those of "primary" only
+  until a failover loses writes. A run without a violation is no proof.
 
 sites: {A: 1, B: 1, C: 1}
 links: {default: "lognormal(20ms, 0.8)", local: 500us}
@@ -68,7 +69,7 @@ labels:
   variants:
     majority: Majority quorum
     primary: Read the primary
-    backups: Read a nearby backup
+    backups: Read a nearby standby
     readers: Read-only at B and C
     nearest: Write at any replica
     moving: Users change replicas
@@ -76,37 +77,39 @@ labels:
   faults: {cut: partition, crash: replica crash}
 question:
   ask: >-
-    All writes go to the primary at A. Users at B read from their local backup, which
-    applies the writes in order, 200 ms late. Nothing fails. What can happen to such a user?
+    All writes go to the primary at A. Users at B read from their local standby, which
+    applies the writes in order, 200 ms late. Nothing fails. What can happen to such a
+    user?
   variants:
     primary: all reads and writes go to the primary at A
     backups: writes go to A, and reads to the nearest replica
   choices:
     - A comment that she has just posted is missing
     - A comment that she has already seen disappears
-    - She sees an answer before its question
+    - She sees a reply before its question
     - None of these
   answer: 1
   because: >-
-    The primary acknowledges her write before the backup has it, so read-your-writes is
-    violated. The backup only moves forward, in the primary's order. So nothing
-    disappears, and no answer comes before its question.
+    The primary acknowledges her write before the standby has it, so read-your-writes
+    is violated. The standby only moves forward, in the primary's order. So nothing
+    disappears, and no reply comes before its question.
 tour:
   - {at: start, after: 2s, variant: primary, follow: {load: b, verb: read},
-     say: "A user at B reads from the primary at A. The answer is fresh, but it takes a round trip between the sites."}
+     say: "A user at B reads from the primary at A. The value is fresh, but it takes a round trip between the sites."}
   - {at: start, after: 3s, variant: backups, point: log,
-     say: "Here users read from the nearest replica instead. But the backups' logs lag 200 ms behind the primary's."}
+     say: "Here users read from the nearest replica instead. But the standbys' logs lag 200 ms behind the primary's."}
   - {at: start, after: 3275ms, variant: backups, follow: {load: b, verb: write, key: 3},
-     say: "A user at B writes 758. The primary acknowledges it before any backup has it."}
+     say: "A user at B writes 758. The primary acknowledges it before any standby has it."}
   - {at: start, after: 3319ms, variant: backups, follow: {load: b, verb: read, key: 3, outcome: stale},
-     say: "The same user reads the key from the backup at B, and her own write is missing. This violates read-your-writes."}
+     say: "The same user reads the key from the standby at B, and her own write is missing. This violates read-your-writes."}
   - {at: end, point: ["latency(b, reads)", "staleness(b, p99)"],
-     say: "A read from the backup takes only 1 ms. The price is data that can be more than 200 ms out of date."}
+     say: "A read from the standby takes only 1 ms. The price is data that can be more than 200 ms out of date."}
 challenge:
   task: >-
-    Answer the reads at B within 5 ms on average. Users must still see their own writes, and
-    those of each other user in order, although messages often overtake each other. With
-    protocol: lww, the store's read and write say how many replicas a request waits for.
+    Serve the reads at B within 5 ms on average. Users must still see their own
+    writes, and those of each other user in order, although messages often overtake
+    each other. With protocol: lww, the store's "read" and "write" say how many
+    replicas a request waits for.
   variant: majority
   may: [systems.store.protocol, systems.store.read, systems.store.write]
   trials:

@@ -2,28 +2,31 @@ title: Order, stock and payment, while things fail
 conclusion: "Plain calls charged {calls: repeated(pay)} orders twice and left {calls: stuck(orders)} unfinished. A saga oversold {saga: oversold(stock)} items. With idempotency keys and an outbox, it left {keys: stuck(orders)} orders unfinished."
 lesson: |
   An order reserves an item, charges the user, and tells the warehouse through a
-  queue. Three things go wrong, one after another: the stock is cut off, the queue
-  is down, and the order service crashes. And some payments are slower than their
-  time-out.
+  queue. Three things go wrong, one after another: a partition isolates the stock
+  service, the queue is down, and the order service crashes. And some payments are
+  slower than their timeout.
 
   calls      The order service makes plain calls with retries. A slow payment is
              sent again, and both are charged. If the card is declined or the
              service crashes, the item stays reserved. While the queue is down,
              paid orders are never shipped.
   two-phase  Stock and payment prepare, and then commit together. Nothing is done
-             twice or by half. But an item is locked while its payment runs, so
-             the orders for the popular one wait for each other, and time out.
+             twice or left half done. But an item is locked while its payment
+             runs, so the orders for the popular one wait for each other, and time
+             out.
   saga       Each step commits at once, and is undone if a later one fails. The
              log lets orders go on after the crash. But a retry still charges
-             twice. And a reservation without an answer must be released, although
-             it may never have arrived. That invents stock, which is then sold.
-  keys       The same saga, but stock, payment and warehouse know each request
-             again by its idempotency key, and undo only what was done. The message
-             is written with the order, in an outbox, and sent until it arrives.
+             twice. And a reservation that timed out must be released, although it
+             may never have arrived. That invents stock, which is then sold.
+  keys       The same saga, but stock, payment and warehouse recognise a repeated
+             request by its idempotency key, and undo only what was done. The
+             message is written with the order, in an outbox, and sent until it
+             arrives.
 
-  A saga alone only promises that each step and each undo happens at least once.
-  The systems that it calls must turn that into exactly once. It has no isolation
-  either: an item can be sold out to one user while another's order is being undone.
+  A saga alone only guarantees that each step and each undo (compensation) happens
+  at least once. The systems that it calls must turn that into exactly once. It
+  has no isolation either: an item can be sold out to one user while another's
+  order is being undone.
 
   To follow one order that went wrong: nines explain results/latest --variant saga
 links: {default: "lognormal(1ms, 0.5)"}
@@ -75,7 +78,7 @@ expect:
 figures:
   - {kind: bars, y: [repeated(pay), oversold(stock), stuck(orders)], by: variant, title: "Double charges, items oversold and stuck orders"}
   - {kind: bars, y: "latency(users, p99)", title: Locks make the slowest orders slower}
-  - {kind: timeline, y: yield(users), by: variant, title: Orders that were answered in time}
+  - {kind: timeline, y: yield(users), by: variant, title: Orders that got a response in time}
 labels:
   variants: {calls: Plain calls, two-phase: Two-phase commit, saga: Saga alone, keys: Saga with keys}
   load: {users: customers}
@@ -94,7 +97,7 @@ question:
     - Items stay locked until the order service is back
   answer: 3
   because: >-
-    A time-out does not tell whether the step happened. So a retry may repeat it, and
+    A timeout does not tell whether the step happened. So a retry may repeat it, and
     an undo may release an item that was never reserved. With an idempotency key, the
     receiver knows what it has done.
 tour:
@@ -114,8 +117,9 @@ challenge:
   task: >-
     Stock and payment offer no idempotency keys. Make the saga safe without them, with
     slow payments and the partition as the only faults. Each order must be wholly done
-    or wholly undone, and 95% must be answered after the partition. An undo can be blind,
-    matched (it undoes only what was done) or fenced (it also refuses a step that comes late).
+    or wholly undone, and 95% must get a response after the partition. An undo can be
+    blind, matched (it undoes only what was done) or fenced (it also refuses a step
+    that comes late).
   variant: saga
   may:
     systems.orders.steps.pay.timeout: {from: 100ms, to: 600ms}

@@ -4,15 +4,20 @@ lesson: |
   Three pods serve a shop with two thirds of their CPU. Then the load rises fivefold for five minutes.
   A new pod needs 30 s to start.
 
-  few         Three pods, always. They turn away what they cannot serve.
-  many        Fifteen pods, always. Nobody notices the surge, and most pods are idle most of the time.
-  autoscaled  The horizontal pod autoscaler aims at 70%. A busy pod shows 100%, however many requests
-              it turns away. So each step adds only 43%, and then waits for the new pods and their metrics.
-  headroom    The same with a target of 35%. It begins with six pods, and a step can double them.
-              It catches up sooner, and costs more than fifteen pods all the time.
+  few         Three pods, always. They reject the requests that they cannot serve.
+  many        Fifteen pods, always. Nobody notices the surge, and most pods are
+              idle most of the time.
+  autoscaled  The horizontal pod autoscaler targets 70% CPU utilization. A busy
+              pod shows 100%, however many requests it rejects. So each step adds
+              only 43% more pods, and then waits for the new pods and their
+              metrics.
+  headroom    The same with a target of 35%. It begins with six pods, and a step
+              can double them. It catches up sooner, and costs more than fifteen
+              pods all the time.
 
-  An autoscaler follows a tide, but not a wave. It takes pods away only five minutes after they
-  were last needed. To find the cheapest target that serves 90%, run
+  An autoscaler can follow a gradual change in load, but not a sudden spike. It
+  removes pods only five minutes after they were last needed. To find the cheapest
+  target that serves 90% of requests, run
 
       nines find autoscale --variant headroom --goal "yield(users) >= 90%" \
         --vary systems.web.autoscale.target=25%,35%,45%,55% --cost "machine-hours(web)"
@@ -37,7 +42,7 @@ expect:
 figures:
   - {kind: timeline, y: yield(users), by: variant, title: Who is served in a surge}
   - {kind: timeline, y: "pods(web, ready)", by: variant, title: Ready pods}
-  - {kind: bars, y: machine-hours(web), by: variant, title: What it costs}
+  - {kind: bars, y: machine-hours(web), by: variant, title: Cost in machine-hours}
 labels:
   variants:
     few: Always 3 pods

@@ -3,7 +3,7 @@ conclusion: "The mean response time was {random: sojourn(pool)} with a random ma
 lesson: |
   There are ten machines with one core each. A request takes 10 ms on average,
   with an exponential distribution. A balancer decides which machine gets which
-  request. At 80 % load, which is quite normal, the choice makes a large
+  request. At 80% load, which is quite normal, the choice makes a large
   difference:
 
   random             Each machine is a queue of its own (M/M/1). A request takes
@@ -20,10 +20,10 @@ lesson: |
                      all (M/M/10) would take 12 ms, and no balancer is better than
                      that.
 
-  Counting requests has a price. A broken machine may answer every request with an
-  error, at once. Then it has few open requests, and so it gets even more. And old
-  counts mislead the balancer. The higher the load, the more the choice matters:
-  nines sweep balancers draws a curve of this.
+  Counting requests has a price. A broken machine may respond to every request
+  with an error, at once. Then it has few open requests, and so it gets even more.
+  And stale counts mislead the balancer. The higher the load, the more the choice
+  matters: `nines sweep balancers` draws a curve of this.
 links: {default: 0s}
 systems:
   pool: {kind: service, machines: 10, service: exponential(10ms), balance: random}
@@ -65,7 +65,7 @@ reference:
     tolerance: 2% * expected + 15% / (systems.pool.machines - load.users.open * systems.pool.service) * (expected + load.users.open * systems.pool.service)
   - {variants: [random, round-robin, two-choices], measure: utilisation(pool), formula: load.users.open * systems.pool.service / systems.pool.machines, relative: 2%, source: λ/(nμ)}
 figures:
-  - {kind: curve, x: load.users.open, y: sojourn(pool), by: variant, title: What the choice is worth}
+  - {kind: curve, x: load.users.open, y: sojourn(pool), by: variant, title: Response time by algorithm}
   - {kind: distribution, y: sojourn(pool), by: variant, title: How long requests take}
 labels:
   variants:
@@ -103,10 +103,10 @@ tour:
      say: "The work takes 10 ms in both. With a random choice, a request spends several times as long in a queue."}
 challenge:
   task: >-
-    One of the ten machines breaks, and answers every request with an error. Answer
-    99% of the requests, in 30 ms or less on average. Change balance of the pool under
-    systems. The balancer can also remove a machine after some errors in a row, as in
-    eject: {errors: 100, for: 1s}.
+    One of the ten machines breaks, and responds to every request with an error. Serve
+    99% of the requests, in 30 ms or less on average. Under "systems", change the
+    pool's "balance". The balancer can also remove a machine after some errors in a
+    row, as in eject: {errors: 100, for: 1s}.
   variant: random
   may: [systems.pool.balance, systems.pool.eject]
   trials:

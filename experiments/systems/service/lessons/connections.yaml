@@ -1,18 +1,22 @@
 title: New pods get no traffic
 conclusion: 'After the autoscaler added pods, only {lasting: yield(users, during later)} of requests succeeded over long-lived connections ("lasting"). With a maximum connection age, {max-age: yield(users, during later)} did.'
 lesson: |
-  Two gateways call two pods over gRPC. A pod is good for 50 requests a second. Then the load rises
-  to 150 a second, and the autoscaler adds pods. The table is of the last minute.
+  Two gateways call two pods over gRPC. A pod can serve 50 requests a second. Then
+  the load rises to 150 a second, and the autoscaler adds pods. The table shows
+  the last minute.
 
-  lasting      A connection is balanced when it opens, as by a Kubernetes Service. It carries many
-               requests at once, so no new one is ever needed. The new pods stay idle, and the
-               old ones turn a third of the requests away. On average the pods look relaxed, so
-               the autoscaler is content.
-  max-age      A connection closes after 30 s, and its successor may go to a new pod.
+  lasting      A connection is balanced when it opens, as by a Kubernetes Service.
+               It carries many requests at once, so no new one is ever needed. The
+               new pods stay idle, and the old ones reject a third of the
+               requests. The average utilization looks fine, so the autoscaler
+               adds no more pods.
+  max-age      A connection closes after 30 s, and its successor may go to a new
+               pod.
   per-request  A proxy balances each request. New pods get their share at once.
 
-  A maximum age spreads the load only as finely as there are connections. With one for each
-  gateway, the overload would just move from pod to pod: try --set systems.gateway.pools.api.size=1
+  A maximum age spreads the load only as finely as there are connections. With one
+  connection for each gateway, the overload would just move from pod to pod: try
+  --set systems.gateway.pools.api.size=1
 links: {default: "lognormal(500us, 0.3)"}
 systems:
   api:

@@ -1,26 +1,25 @@
 title: "Graceful degradation: skip reviews to keep taking orders"
 conclusion: 'During a sale, {none: yield(users, order, during sale)} of orders succeeded. When the shop skipped its optional reviews ("degrade"), {degrade: yield(users, order, during sale)} succeeded, and pages had {degrade: harvest(users, page, during sale)} of their data.'
 lesson: |
-  A shop shows pages and takes orders, with the same 10 threads. A page asks the
-  catalogue for 20 ms and the reviews for 150 ms. An order asks payment for 50 ms.
-  That needs 4.5 threads on a normal day. In a sale there are three times as many
+  A shop shows pages and takes orders, with the same 10 threads. A page calls the
+  catalogue (20 ms) and the reviews (150 ms). An order calls payment (50 ms). That
+  needs 4.5 threads on a normal day. In a sale there are three times as many
   requests, and they need more than 13.
 
   none      The reviews are optional, but nothing fails, so the shop waits for
             them. The queue grows, and orders are as late as pages.
-  degrade   When a request has waited 100 ms, the machine leaves out its optional
-            calls for 10 s. The rest needs less than 3 threads. Everybody is
-            answered, but most pages have only half of their data.
-  priority  Pages have a low priority, and are turned away when the queue is half
+  degrade   When a request has waited 100 ms, the machine skips its optional calls
+            for 10 s. The rest needs less than 3 threads. Every request succeeds,
+            but most pages have only half of their data.
+  priority  Pages have a low priority, and are rejected when the queue is half
             full. All orders get through, and each page that is shown is whole.
             But some users get no page.
-  adaptive  The machine finds out by itself how many requests it should take, and
-            turns the others away. The answers come in time, but it drops orders
-            as well as pages.
+  adaptive  The machine adapts its concurrency limit, and rejects requests above
+            it. Responses arrive in time, but it drops orders as well as pages.
 
-  Yield is the share of requests that are answered. Harvest is how complete these
-  answers are (Fox and Brewer, 1999). An overloaded service must give up one of
-  them, and can choose which.
+  Availability (`yield`) is the share of requests that succeed in time. `harvest`
+  is how complete the responses are (Fox and Brewer, 1999). An overloaded service
+  must give up one of them, and can choose which.
 links: {default: 1ms}
 systems:
   shop:
@@ -52,7 +51,7 @@ expect:
   priority: ["yield(users, order, during sale) >= 99%", "yield(users, page, during sale) <= 80%", "harvest(users) = 100%"]
   adaptive: ["yield(users, order, during sale) >= 60%", "yield(users, order, during sale) <= 85%"]
 figures:
-  - {kind: timeline, y: "yield(users, order)", by: variant, title: Orders that are answered in time}
+  - {kind: timeline, y: "yield(users, order)", by: variant, title: Orders that succeed in time}
   - {kind: timeline, y: "harvest(users, page)", by: variant, title: How complete the pages are}
 labels:
   variants:

@@ -1,33 +1,33 @@
 title: A slow dependency causes a cascading failure
 conclusion: 'One slow, optional service took the whole shop down: {none: yield(users, during limp)} of requests succeeded in time. With a shorter timeout ("short"), {short: yield(users, during limp)} did.'
 lesson: |
-  Three services form a chain: the front asks the cart, and the cart asks payment.
-  Payment is not even necessary. Without it, the cart answers "pay on delivery".
-  For a minute the payment machines become a hundred times slower. They do not
-  crash, so everybody waits for them.
+  Three services form a chain: the front end calls the cart, and the cart calls
+  payment. Payment is not even necessary. Without it, the cart falls back to "pay
+  on delivery". For a minute the payment machines become a hundred times slower.
+  They do not crash, so everybody waits for them.
 
   none      Each cart request holds its thread for a whole second. The first call
             to payment times out after 800 ms, and the second one takes the rest
             of the second. Then comes the fallback, too late: the user no longer
             waits. A cart machine has 40 threads, which is enough for 40 requests
-            a second, but 60 arrive. The queue grows, the threads of the front
-            wait for the cart, and nobody is answered. A service that nobody needs
-            takes two healthy ones down with it.
+            a second, but 60 arrive. The queue grows, the threads of the front end
+            wait for the cart, and no request succeeds. An optional service takes
+            two healthy ones down with it.
   bulkhead  Each cart machine makes at most 10 calls to payment at a time. The
             other requests get their fallback at once, and the threads stay free.
-            Ten of 60 requests a second wait in vain, so every sixth user gets no
-            answer.
-  short     The time-out is 100 ms. Payment usually answers in 20 ms, so that is
+            Ten of 60 requests a second wait in vain, so every sixth user times
+            out.
+  short     The timeout is 100 ms. Payment usually responds in 20 ms, so that is
             enough. The fallback comes in time. This is the best single number to
             change here. It works as long as there are enough threads. Two
             attempts take 0.2 s, so 60 requests a second need 12 of the 40.
-  breaker   When half of 100 calls have failed, the cart stops asking. Every 5 s
-            it tests whether payment is back. The fallback then costs no time.
-            Only the users of the first seconds and those of the tests get no
-            answer.
+  breaker   When half of 100 calls have failed, the cart stops calling payment.
+            Every 5 s it tests whether payment is back. The fallback then costs no
+            time. Only the requests of the first seconds, and those used for these
+            tests, fail.
 
-  A fallback alone is no protection, because it comes after the time-out. The slow
-  service does not drown. The services that wait for it do.
+  A fallback alone is no protection, because it comes after the timeout. It is the
+  callers of the slow service that run out of threads.
 links: {default: 1ms}
 systems:
   front: {kind: service, machines: 2, threads: 40, service: exponential(2ms), calls: {cart: {timeout: 1s}}}
@@ -62,9 +62,9 @@ expect:
     - yield(users, during limp) >= 90%
     - count(opened, cart) >= 1
 figures:
-  - {kind: timeline, y: yield(users), by: variant, title: Who is answered in time}
-  - {kind: timeline, y: utilisation(front), by: variant, title: How many of the front's threads are taken}
+  - {kind: timeline, y: yield(users), by: variant, title: Requests that succeed in time}
+  - {kind: timeline, y: utilisation(front), by: variant, title: Busy threads of the front end}
 labels:
-  variants: {none: Long time-out, bulkhead: Bulkhead, short: Short time-out, breaker: Circuit breaker}
+  variants: {none: Long timeout, bulkhead: Bulkhead, short: Short timeout, breaker: Circuit breaker}
   load: {users: users}
   faults: {limp: payment slowdown}

@@ -1,18 +1,23 @@
 title: More pods exhaust the database's connections
 conclusion: "Two pods served {two: yield(users)} of requests. Five served only {five: yield(users)}, because their pools hit the database's connection limit. Five with smaller pools served {small-pools: yield(users)}."
 lesson: |
-  The database takes 100 connections. Each pod has a pool of up to 40, which grows as needed. On a
-  calm day about ten queries run at a time. Then, for four seconds, queries take 20 times as long.
+  The database accepts at most 100 connections. Each pod has a pool of up to 40,
+  which grows as needed. Normally about ten queries run at a time. Then, for four
+  seconds, queries take 20 times as long.
 
-  two          Two pools hold 80 connections at most. Requests wait for one, and are served late.
-  five         Five pools may hold 200. They grow until the database refuses, and each request
-               that needs a new connection fails. Afterwards the idle connections keep all 100
-               places, so a report that connects by itself is locked out for good.
-  idle         The same, but a pool closes what it has not used for 5 s. That lets the report in again.
+  two          Two pools hold 80 connections at most. Requests wait for one, and
+               are served late.
+  five         Five pools may hold 200. They grow until the database refuses, and
+               each request that needs a new connection fails. Afterwards the idle
+               connections keep all 100 slots, so a reporting job that opens its
+               own connection is locked out permanently.
+  idle         The same, but a pool closes connections that it has not used for
+               5 s. That lets the reporting job in again.
   small-pools  Five pools of 16 hold 80 again.
 
-  The limit is for all callers together: pods times pool size, with the most pods that an autoscaler
-  or a rollout can bring. A full pool makes requests wait; a full database makes them fail.
+  The connection limit is shared by all callers. Compare it with the pool size
+  times the largest number of pods that an autoscaler or a rollout can create. A
+  full pool makes requests wait; a full database makes them fail.
 links: {default: "lognormal(500us, 0.3)"}
 systems:
   db: {kind: primary, replicas: 1, connections: 100}

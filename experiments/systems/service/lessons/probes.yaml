@@ -3,19 +3,24 @@ conclusion: 'After a database slowdown ended, {shallow: yield(users, after troub
 lesson: |
   Four pods call a database. A process needs 40 s to start, and a startup probe gives it that time.
 
-  First, one process hangs for good.
+  In the first two variants, one process hangs permanently.
 
-  hang-unseen  No probe looks at it. It gets a quarter of the requests for ever.
-  hang-healed  The readiness probe takes it out after about 25 s. The liveness probe has it
-               killed after the grace of 30 s, and the new process works.
+  hang-unseen  No probe checks the process. It gets a quarter of the requests
+               forever.
+  hang-healed  The readiness probe removes the pod from load balancing after about
+               25 s. The liveness probe has it killed after the grace period of
+               30 s, and the new process works.
 
-  Then the database is slow for 35 s, and no pod is at fault.
+  In the other two variants, the database is slow for 35 s, and no pod is at
+  fault.
 
-  shallow      The probes ask only the process. Users are served as soon as the database is back.
-  deep         The liveness probe asks the database, too. All pods fail it together, and all are
-               restarted. The database is back long before they are.
+  shallow      The probes check only the process. Users are served as soon as the
+               database is back.
+  deep         The liveness probe queries the database, too. All pods fail it
+               together, and all are restarted. The database is back long before
+               they are.
 
-  A liveness probe should fail only for what a restart cures.
+  A liveness probe should fail only for problems that a restart fixes.
 links: {default: "lognormal(500us, 0.3)"}
 systems:
   db: {kind: service, cores: 2000, service: exponential(5ms)}

@@ -1,21 +1,21 @@
 title: One client floods a service. Does a rate limit help?
 conclusion: 'During a flood, {total: yield(users, during attack)} of legitimate requests succeeded with one rate limit shared by all clients ("total"). With a limit per client ("per-user"), {per-user: yield(users, during attack)} did.'
 lesson: |
-  A service can do 100 requests a second, and its users need 50. For 20 seconds a
-  single client sends 200 more.
+  A service can serve 100 requests a second, and its users need 50. For 20 seconds
+  a single client sends 200 more.
 
-  none      The queue grows by 150 requests a second. Soon every answer is late,
+  none      The queue grows by 150 requests a second. Soon every response is late,
             and it stays so for long after the flood.
   total     A token bucket lets 80 requests a second pass. That protects the
-            service, but not its users: the bucket does not know who asks, so
-            they get 80 of 250 as the flood does.
+            service, but not its users: the bucket does not distinguish clients,
+            so only 80 in 250 requests pass, for users and flood alike.
   per-user  Each client has a bucket of its own, with 5 tokens a second. The flood
             gets these 5, and no user needs as many.
   botnet    The same limit, but the flood comes from 200 clients. Each stays below
             the limit, so it does nothing.
-  priority  The botnet again. The service can tell its users from strangers, for
-            example because they have logged in. It turns strangers away as soon
-            as its queue is a third full.
+  priority  The botnet again. The service can tell its users from unknown clients,
+            for example because they have logged in. It rejects unknown clients as
+            soon as its queue is a third full.
 
   A rate limit protects users only if it can tell them from the flood.
 links: {default: 1ms}
@@ -43,8 +43,8 @@ expect:
   botnet: ["yield(users, during attack) <= 10%"]
   priority: ["yield(users, during attack) >= 98%"]
 figures:
-  - {kind: timeline, y: yield(users), by: variant, title: Users who are answered in time}
-  - {kind: timeline, y: limited(api), by: variant, title: Requests that are turned away}
+  - {kind: timeline, y: yield(users), by: variant, title: Legitimate requests that succeed in time}
+  - {kind: timeline, y: limited(api), by: variant, title: Requests that are rejected}
 labels:
   variants:
     none: No limit

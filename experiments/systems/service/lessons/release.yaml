@@ -1,21 +1,26 @@
 title: A bad version is released
 conclusion: "With a rolling update to a bad version, {rolling: yield(users, during v2)} of requests succeeded. With a canary release, {canary: yield(users, during v2)} did."
 lesson: |
-  Ten pods serve a shop. A new version needs 20 s to start, and fails three requests in ten.
-  It passes every probe, because a probe only asks whether the process is there.
+  Ten pods serve a shop. A new version needs 20 s to start, and fails three
+  requests in ten. It passes every probe, because a probe only checks that the
+  process is running.
 
-  rolling     Kubernetes replaces the pods, five at a time, and never goes back. After 40 s
-              all of them have the bad version.
-  rollback    A controller scrapes the new pods, sees their errors, and rolls back. That is
-              another rollout, so the bad pods serve until the old version has started again.
+  rolling     Kubernetes replaces the pods, five at a time, and never rolls back.
+              After 40 s all of them have the bad version.
+  rollback    A controller scrapes the new pods, sees their errors, and rolls
+              back. That is another rollout, so the bad pods serve until the old
+              version has started again.
   canary      One pod tries the version first. The others never get it.
-  no-probe    The version is sound, but there is no readiness probe. Each pod counts as ready
-              as soon as its process runs, so all old pods are ended before a new one listens.
-  no-sleep    The version is sound, but the pods have no preStop sleep. Each closes its port a
-              second before the balancers hear of it.
+  no-probe    The version has no bug, but there is no readiness probe. Each pod
+              counts as ready as soon as its process runs, so all old pods are
+              terminated before a new one listens.
+  no-sleep    The version has no bug, but the pods have no preStop sleep. Each
+              closes its port a second before the balancers stop sending it
+              requests.
 
-  The figures show who is served, and how many pods have the new version. A canary only finds
-  what shows while it is watched. To see a memory leak get past it, run
+  The figures show who is served, and how many pods have the new version. A canary
+  only finds problems that appear during its analysis period. To see a memory leak
+  get past it, run
 
       nines run release --set measure.to=6m \
         --set 'faults.v2={errors: 0%, fills: 3m}'
@@ -44,7 +49,7 @@ expect:
 figures:
   - {kind: timeline, y: yield(users), by: variant, variants: [rolling, rollback, canary], title: Who is served during a bad release}
   - {kind: timeline, y: "pods(web, new)", by: variant, variants: [rolling, rollback, canary], title: How far the bad version gets}
-  - {kind: timeline, y: yield(users), by: variant, variants: [no-probe, no-sleep], title: A sound version can do harm too}
+  - {kind: timeline, y: yield(users), by: variant, variants: [no-probe, no-sleep], title: Rolling out a good version can fail requests too}
 labels:
   variants:
     rolling: Rolling update

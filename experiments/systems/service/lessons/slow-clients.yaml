@@ -3,21 +3,22 @@ conclusion: "An attacker's ten slow requests per second held so many threads tha
 lesson: |
   A server has 200 threads, one for each connection, and no queue. Its users keep
   50 of them busy. An attacker opens ten connections a second, and takes 30 s to
-  send each request. This is Slowloris. It needs hardly any bandwidth, but it asks
-  for 10 · 30 = 300 threads.
+  send each request. This is Slowloris. It needs hardly any bandwidth, but it
+  needs 10 · 30 = 300 threads.
 
-  none        Users and attacker together ask for 350 threads. By Erlang's loss
-              formula, 43 % of all requests find none free.
+  none        Users and attacker together need 350 threads. By Erlang's loss
+              formula, 43% of all requests find none free.
   rate-limit  A limit for each client does not help. It counts whole requests, and
               by then the thread has been held for 30 s.
-  timeout     The server closes a connection whose request is not there after 10 s.
-              The attacker now holds 100 threads, and 150 fit. An attacker who
-              opens three times as many connections wins again.
+  timeout     The server closes a connection whose request is still incomplete
+              after 10 s. The attacker now holds 100 threads, and the total of 150
+              is below the limit. An attacker who opens three times as many
+              connections wins again.
   buffer      A proxy such as nginx reads each request first. It needs no thread
-              for a connection, and hands on only whole requests.
+              for a connection, and forwards only complete requests.
 
-  More machines cost much more than further slow connections do. Do not let a
-  client decide for how long it holds something scarce.
+  Adding machines costs you much more than adding slow connections costs the
+  attacker. Do not let a client decide for how long it holds a scarce resource.
 links: {default: 1ms}
 systems:
   web: {kind: service, threads: 200, queue: 0, service: exponential(500ms)}
@@ -42,12 +43,12 @@ expect:
   timeout: ["yield(users) >= 99%"]
   buffer: ["yield(users) >= 99%", "utilisation(web) <= 30%"]
 figures:
-  - {kind: timeline, y: yield(users), by: variant, title: Users who are answered}
-  - {kind: timeline, y: utilisation(web), by: variant, title: Threads that are taken}
+  - {kind: timeline, y: yield(users), by: variant, title: Legitimate requests that succeed}
+  - {kind: timeline, y: utilisation(web), by: variant, title: Busy threads}
 labels:
   variants:
     none: No protection
     rate-limit: Limit per client
-    timeout: Header time-out
+    timeout: Header timeout
     buffer: Buffering proxy
   load: {users: users, loris: attacker}

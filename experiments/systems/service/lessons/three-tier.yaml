@@ -2,7 +2,7 @@ title: Web servers, a database, and a zone that fails
 conclusion: 'During a zone outage, a shop that ran only in that zone served {one-zone: yield(users, during power-cut)} of requests. With web servers and database in three zones ("both-spread"), it served {both-spread: yield(users, during power-cut)}.'
 lesson: |
   A shop in the cloud has three tiers: load balancers, three web servers, and a
-  database with a primary and two backups. The cloud has three zones, which are
+  database with a primary and two standbys. The cloud has three zones, which are
   buildings with their own power. In zone b, where the primary is, the power fails
   for half a minute.
 
@@ -11,26 +11,27 @@ lesson: |
                is served.
   web-spread   Each zone has a web server, and the database is still in zone b.
                Every request takes longer, and nothing is gained: two web servers
-               work, but they have no database to ask.
-  both-spread  Each zone has a web server and a machine of the database. A backup
+               work, but they have no database to call.
+  both-spread  Each zone has a web server and a machine of the database. A standby
                takes over within a second. The load balancers need three seconds
-               to notice that a web server is dead. Until then, one request in
+               to notice that a web server is down. Until then, one request in
                three fails. This design has a price even when nothing fails: each
                write must reach a second zone before it is done.
-  async        Like both-spread, but the primary does not wait for a backup, and
-               sends it each write a quarter of a second later. Writes are faster.
-               The last ones before the power cut are lost, although users were
-               told that they are done.
-  sessions     Like both-spread, but each user has a session that only one web
-               server knows. (Here that is a store of its own, with one copy of
+  async        Like "both-spread", but the primary does not wait for a standby,
+               and sends it each write a quarter of a second later. Writes are
+               faster. The last ones before the power cut are lost, although users
+               were told that they are done.
+  sessions     Like "both-spread", but each user has a session that only one web
+               server knows. (Here that is a store of its own, with one replica of
                each key.) A third of the users is not served until zone b is back,
                although two web servers and the database work.
 
   A web server that remembers nothing can be replaced by any other one. Keep what
-  must survive in the database, and pay for copies there. And spread every tier:
+  must survive in the database, and pay for replicas there. And spread every tier:
   if one tier is in a single zone, the whole shop fails with that zone. The load
   balancer is a tier, too. Here each zone with a web server has one, and users
-  turn to another when theirs is silent. To see what a single one costs, run
+  switch to another when theirs does not respond. To see what a single one costs,
+  run
 
       nines run three-tier --set systems.web.balancer=b
 sites: {a: 0, b: 0, c: 0}
@@ -67,22 +68,22 @@ expect:
   sessions: ["yield(users, during power-cut) <= 75%", "yield(users, during power-cut) >= 50%"]
 figures:
   - {kind: timeline, y: yield(users), by: variant, title: Who is served when a zone fails}
-  - {kind: bars, y: "latency(users, p50, writes, before power-cut)", by: variant, variants: [one-zone, web-spread, both-spread, async], title: What a write costs on a good day}
-  - {kind: bars, y: lost(db), by: variant, variants: [one-zone, web-spread, both-spread, async], title: "Writes that users were told are done, and that are gone"}
+  - {kind: bars, y: "latency(users, p50, writes, before power-cut)", by: variant, variants: [one-zone, web-spread, both-spread, async], title: Write latency when nothing has failed}
+  - {kind: bars, y: lost(db), by: variant, variants: [one-zone, web-spread, both-spread, async], title: "Acknowledged writes that were lost"}
 labels:
   variants:
     one-zone: All in one zone
     web-spread: Web tier spread
     both-spread: Both tiers spread
-    async: Asynchronous backups
+    async: Asynchronous standbys
     sessions: Sessions on one server
   load: {users: users}
   faults: {power-cut: power cut}
 question:
   ask: >-
     A shop has one web server in each of three zones. Its database has a primary and
-    two backups, all in the same zone. That zone loses power. How many of the
-    requests are answered until the power is back?
+    two standbys, all in the same zone. That zone loses power. How many of the
+    requests succeed until the power is back?
   variants:
     web-spread: the database is in one zone
     both-spread: the database is in three zones
@@ -93,26 +94,26 @@ question:
     - Nearly all, after a few seconds
   answer: 1
   because: >-
-    Two web servers still run, but every request needs the database, and the backups
-    went down with the primary. A shop survives the loss of a zone only if every
-    tier is spread over the zones.
+    Two web servers still run, but every request needs the database, and the standbys
+    went down with the primary. A shop survives the loss of a zone only if every tier
+    is spread over the zones.
 tour:
   - {at: power-cut, before: 2s, point: [web, db],
      say: "Both shops have a web server in each zone. They differ in the database: all of it is in zone b, or it is spread too."}
   - {at: power-cut, after: 2s, variant: web-spread, point: [web, db],
      say: "Zone b has lost power. Two web servers still run, but the whole database is down, so every call to it fails."}
   - {at: takeover, after: 2s, variant: both-spread, open: db, point: [db.b1, db.c1],
-     say: "The spread database has lost only its primary. A backup in another zone has taken over."}
+     say: "The spread database has lost only its primary. A standby in another zone has taken over."}
   - {at: removed, after: 3s, variant: both-spread, point: [web, yield(users)],
      say: "The load balancers have noticed the dead web server, and send it nothing more. This shop serves everybody again."}
   - {at: end of power-cut, before: 1s, variant: web-spread, point: [db, yield(users)],
      say: "This shop has served nobody since the power failed. One tier in a single zone is enough to stop all of it."}
 challenge:
   task: >-
-    Answer 99.9% of all requests with five machines or fewer, whichever zone loses
-    power. Load balancers are not counted. Under systems, place the web servers and
+    Serve 99.9% of all requests with five machines or fewer, whichever zone loses
+    power. Load balancers are not counted. Under "systems", place the web servers and
     the database, as in machines: {a: 1, c: 2}, and tune the health check. Under
-    load, the users may get a timeout and a number of retries, as in retry: 1.
+    "load", the users may get a timeout and a number of retries, as in retry: 1.
   variant: one-zone
   may:
     systems.web.machines: any

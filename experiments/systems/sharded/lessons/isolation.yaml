@@ -15,13 +15,13 @@ lesson: |
                   saves the counter. But the doctors write different keys.
   serializable    It also aborts if what it has read has changed.
 
-  Each anomaly is a cycle: each transaction must come before the other, so no order
-  of the two explains what they saw. The page draws it. PostgreSQL does the same in
-  all six cases; it calls snapshot "repeatable read".
+  Each anomaly is a cycle: each transaction must come before the other, so no
+  order of the two explains what they saw. The report draws this cycle. PostgreSQL
+  does the same in all six cases; it calls snapshot "repeatable read".
 
-  Try w1(x=x+1) w2(x=x+1) c1 c2, which adds in the store, or l1(x) and l2(x) in the
-  place of the reads, which lock as SELECT FOR UPDATE does.
-  nines trace results/latest --kind log shows each step.
+  Try the schedule `w1(x=x+1) w2(x=x+1) c1 c2`, which increments inside the store.
+  Or try l1(x) and l2(x) in the place of the reads, which lock as SELECT FOR
+  UPDATE does. `nines trace results/latest --kind log` shows each step.
 
 systems:
   db: {kind: sharded, shards: 2, by: range, balance: 10}

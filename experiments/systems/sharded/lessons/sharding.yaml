@@ -1,21 +1,23 @@
 title: What do more shards buy, and what do they cost?
 conclusion: "Sixteen shards served {sixteen: goodput(even)} reads/s ({sixteen: goodput(skewed)} with a hot key), and one shard {one: goodput(even)}. But with outages, {sixteen: yield(wide)} of transactions succeeded on sixteen shards, and {one: yield(wide)} on one."
 lesson: |
-  Three stores have 1, 4 or 16 shards each.
+  The scenario has three stores. Each has 1, 4 or 16 shards, depending on the
+  variant.
 
   fast   A read takes 20 ms, and 200 clients read as fast as they can. Their keys
          are spread evenly, so throughput grows with the shards.
-  hot    The same, but half of all reads are of one key. Its shard does 50 reads a
-         second, so the store does less than 100, however many shards it has.
-  shaky  Each shard is down for 5 % of the time, one after another.
-         An outage hits only the keys of its shard, so it gets smaller: most of the
-         narrow operations, on one key, succeed during it. But there are as many
-         more outages, and narrow operations lose 5 % in all, as before.
-         A wide transaction, on four keys, needs up to four shards. It meets more
-         of the outages, and loses up to 20 %.
+  hot    The same, but half of all reads are of one key. Its shard serves 50 reads
+         a second, so the store serves fewer than 100, however many shards it has.
+  shaky  Each shard is down for 5% of the time, one after another. An outage
+         affects only the keys of one shard, so with more shards most single-key
+         operations (workload "narrow") succeed during it. But outages are also
+         more frequent, so 5% of these operations still fail overall. A
+         transaction on four keys (workload "wide") needs up to four shards, so up
+         to 20% of the transactions fail.
 
-  With n shards, four keys are on n (1 − (1 − 1/n)⁴) of them: 1, 2.7 and 3.6.
-  So keep what one transaction touches on one shard, and replicate the shards.
+  With n shards, four keys are on n (1 − (1 − 1/n)⁴) of them on average: 1, 2.7
+  and 3.6. So keep what one transaction touches on one shard, and replicate the
+  shards.
 
 links: {default: 200us}
 systems:
@@ -46,9 +48,9 @@ expect:
   sixteen: ["goodput(even) >= 700", "goodput(skewed) <= 110", "yield(narrow, during outage) >= 85%", "yield(wide) <= 88%"]
 figures:
   - {kind: bars, y: goodput(even), title: More shards do more work}
-  - {kind: bars, y: goodput(skewed), title: "With a hot key, sixteen do not even double it"}
+  - {kind: bars, y: goodput(skewed), title: "With a hot key, sixteen shards do not even double throughput"}
   - {kind: bars, y: "yield(narrow, during outage)", title: Each outage is smaller}
-  - {kind: bars, y: yield(wide), title: More transactions meet an outage}
+  - {kind: bars, y: yield(wide), title: More transactions are affected by an outage}
 labels:
   variants: {one: 1 shard, four: 4 shards, sixteen: 16 shards}
   load:

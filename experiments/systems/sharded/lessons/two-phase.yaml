@@ -6,15 +6,18 @@ lesson: |
 
   The shards are now in doubt. They cannot abort, because the coordinator may have
   decided to commit. They cannot commit, because it may not have. So they keep the
-  locks. The waiters, who read one of the accounts, get no answer, although their own
-  coordinator and both shards are up. The others use other accounts, and notice nothing.
+  locks. Workload "waiters" reads one of the accounts and times out, although its
+  own coordinator and both shards are up. Workload "others" uses other accounts,
+  and is not affected.
 
-  single       The doubt lasts until the coordinator is back and has asked the shards.
-               Its log has no decision, so it presumes an abort.
-  replicated   The coordinator is a Raft group. Its next leader has the same log, and
-               does the same after an election.
-  before-vote  The crash comes 30 ms earlier. No shard has voted, so readers pass the
-               locks, and the shards drop them at the transfer's deadline.
+  single       The shards stay in doubt until the coordinator is back and has
+               queried the shards. Its log has no decision, so it presumes an
+               abort.
+  replicated   The coordinator is a Raft group. Its next leader has the same log,
+               and does the same after an election.
+  before-vote  The crash comes 30 ms earlier. No shard has voted, so the locks do
+               not block readers, and the shards drop them at the transfer's
+               deadline.
 
   Two-phase commit stays atomic in all three. What it gives up is availability. The
   window is only one round trip long, but a busy coordinator always has transactions
@@ -61,7 +64,7 @@ question:
     replicated: three replicas share its log
   choices:
     - They commit, because both voted yes
-    - They abort after a short time-out
+    - They abort after a short timeout
     - They stop serving all accounts
     - They keep the two accounts locked until it is back
   answer: 4
@@ -83,10 +86,11 @@ tour:
      say: "The coordinator is back and has aborted the transfer, so reads succeed again. Two-phase commit stayed atomic, but blocked for ten seconds."}
 challenge:
   task: >-
-    The replicated coordinator is busy with transfers when its leader crashes. End the
-    shards' doubt within 500 ms on average. In a second trial nothing crashes, but messages
-    take 25 ms, and 95% of the transfers must be answered. Change the election time-out,
-    and how often a leader asks the shards what is in doubt (recovery).
+    The replicated coordinator is busy with transfers when its leader crashes. Resolve
+    in-doubt transactions within 500 ms on average. In a second trial nothing crashes,
+    but messages take 25 ms, and 95% of the transfers must succeed. Change the
+    election timeout, and how often a leader polls the shards for in-doubt
+    transactions ("recovery").
   variant: replicated
   may:
     systems.db.election: {from: 20ms, to: 500ms}

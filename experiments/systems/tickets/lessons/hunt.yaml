@@ -2,20 +2,21 @@ title: The fault that nobody thought of
 conclusion: 'When the lock holder crashed ("tested"), {tested: duplicates(office)} tickets were issued twice. When it paused instead, the count was {paused: duplicates(office)}. With a fencing token, it was {fenced: duplicates(office)}.'
 lesson: |
   Two clerks hand out numbered tickets. A clerk takes a lock, reads the last
-  number, and stores the next one. The lock is a lease: it runs out after 200 ms,
-  so that a dead clerk does not stop the other one. No two users may get the same
-  ticket. The code is in nodes/coordination/tickets/tickets.go.
+  number, and stores the next one. The lock is a lease: it expires after 200 ms,
+  so that a crashed clerk does not stop the other one. No two users may get the
+  same ticket. The code is in nodes/coordination/tickets/tickets.go.
 
-  tested  The fault that the author thought of: a clerk crashes while it holds
-          the lock. The lease runs out, the other clerk goes on, and all is well.
+  tested  The fault that the author thought of: a clerk crashes while it holds the
+          lock. The lease expires, the other clerk goes on, and all is well.
   paused  Three events break the lock. A clerk gets it and pauses. The lease
-          runs out, and the other clerk hands out the next ticket. The first
-          clerk wakes up and hands out the same ticket.
-  fenced  One more line fixes it. Each lock comes with a growing number, the
+          expires, and the other clerk hands out the next ticket. The first clerk
+          wakes up and hands out the same ticket.
+  fenced  One more line fixes it. Each lock comes with an increasing number, the
           fencing token. A clerk with an old token cannot store its number.
 
-  A clerk holds the lock for a few milliseconds only, so a test with one fixed
-  time will hardly ever hit it. Let nines look for the fault:
+  A clerk holds the lock for a few milliseconds only, so a test that injects a
+  fault at a fixed time will hardly ever hit that window. Let nines look for the
+  fault:
 
     nines hunt hunt
 
