@@ -60,8 +60,8 @@ func TestASagaIsAuditedInEveryStore(t *testing.T) {
 		payingSaga{store: store, declines: "30%"}.expect(t, experiments.Holds, "")
 		payingSaga{store: store, declines: "30%", faults: "f: {crash: db, at: 3s, for: 1s}, g: {crash: db, at: 25s}"}.expect(t, experiments.Holds, "")
 		payingSaga{store: store, step: retriedStep}.expect(t, experiments.Holds, "")
-		payingSaga{store: store, faults: wipeOfStore}.expect(t, experiments.Violated, "missing at db")
-		payingSaga{store: store, step: "retry: 1", declines: "30%"}.expect(t, experiments.Violated, "stays at db")
+		payingSaga{store: store, faults: wipeOfStore}.expect(t, experiments.Violated, `missing at "db"`)
+		payingSaga{store: store, step: "retry: 1", declines: "30%"}.expect(t, experiments.Violated, `remains in effect at "db"`)
 		payingSaga{store: store, step: "undo: refund, timeout: 100ms"}.expect(t, experiments.Violated, "after the undo")
 		payingSaga{store: store, faults: "f: {dead-disk: db, at: 8s}, g: {crash: db, at: 8s}"}.expect(t, experiments.Undecided, "db may have lost")
 	}
@@ -70,7 +70,7 @@ func TestASagaIsAuditedInEveryStore(t *testing.T) {
 func TestASagaMustNotAddTwice(t *testing.T) {
 	for _, store := range []string{"primary", "raft", "paxos"} {
 		c := payingSaga{store: store + ", deduplicate: 0", step: retriedStep, call: "db: {do: append}"}
-		c.expect(t, experiments.Violated, "append took effect more than once at db")
+		c.expect(t, experiments.Violated, `append took effect more than once at "db"`)
 		c.store = store + ", deduplicate: 1"
 		c.expect(t, experiments.Violated, "more than once")
 		c.store = store + ", deduplicate: 1000"
@@ -104,5 +104,5 @@ func TestASagaIsFollowedToItsStore(t *testing.T) {
 	payingSaga{store: "raft", call: "db: {do: read}", faults: wipeOfStore}.expect(t, experiments.Holds, "")
 	payingSaga{store: "raft", call: "db: {fallback: true, timeout: 500ms}", faults: "f: {kill: db, at: 2s}"}.expect(t, experiments.Violated, "missing")
 	payingSaga{store: "primary, ack: none, lag: 2s", faults: "f: {crash: db.leader, at: 3s, for: 3s}"}.expect(t, experiments.Violated, "missing")
-	payingSaga{store: "hdfs", faults: wipeOfStore}.expect(t, experiments.Undecided, "does not say")
+	payingSaga{store: "hdfs", faults: wipeOfStore}.expect(t, experiments.Undecided, "does not report")
 }

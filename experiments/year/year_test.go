@@ -345,7 +345,7 @@ func TestRefusals(t *testing.T) {
 		"never recovers":               scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
 		"no fault has a rate":          scenario(t, single, "faults.wear={life: ~, at: 1s}"),
 		"never ends":                   scenario(t, single, "faults.wear.repair=~"),
-		"sleep at night":               scenario(t, single, "systems.pool={kind: lent, machines: 3, night: 2h}"),
+		"go offline at night":          scenario(t, single, "systems.pool={kind: lent, machines: 3, night: 2h}"),
 		"uses up the restart attempts": scenario(t, single, "systems.web.supervisor={attempts: 3}", "faults.dies={kill: web, mtbf: 30d, repair: 1h}"),
 		"open-loop workload":           scenario(t, single, "load.users={open: ~, users: ~, closed: {clients: 1}}"),
 		"comes too late":               scenario(t, single, "faults.leak={leak: web, at: 0s}"),

@@ -91,7 +91,7 @@ func (o *options) stored(s *experiments.Scenario, name string) float64 {
 func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (string, error) {
 	writes := slices.ContainsFunc(loadsOf(s, p.Name), func(l *experiments.Load) bool { return asks(l, ask.Write) })
 	if o.Text != "" && writes && o.stored(s, p.Name) > imageMax {
-		return "text", errors.New("each write stores the text again, and the loads would write too many files for a run: give them fewer keys")
+		return "text", errors.New("each write stores the whole text again, so the workloads would write too many files to simulate: give them fewer keys")
 	}
 	return "", nil
 }
@@ -127,13 +127,13 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	case o.paired() && coordinator.Check(s, o.coordinator) != nil:
 		return "coordinator", coordinator.Check(s, o.coordinator)
 	case count(o.nameNodes) != wanted:
-		return "namenodes", fmt.Errorf("%s: there is one, or with the key coordinator there are two", words.Count(count(o.nameNodes), "NameNode"))
+		return "namenodes", fmt.Errorf("%s: there must be one, or two if `coordinator` is set", words.Count(count(o.nameNodes), "NameNode"))
 	case !o.paired() && o.journalNodes != nil:
-		return "journalnodes", errors.New("JournalNodes are for two NameNodes: name a coordinator")
+		return "journalnodes", errors.New("JournalNodes are used only with two NameNodes: set `coordinator`")
 	case o.paired() && (journals < 1 || journals > 99):
 		return "journalnodes", fmt.Errorf("%d JournalNodes: there may be 1 to 99", journals)
 	case o.transfer < 1:
-		return "transfer", errors.New("a disk must move more than 0 bytes a second")
+		return "transfer", errors.New("the disk speed must be above 0 B/s")
 	}
 	if key, err := o.checkCodes(); err != nil {
 		return key, err
@@ -145,17 +145,17 @@ func (o *options) checkCodes() (string, error) {
 	machines, e := o.Machines(), o.settings().Erasure
 	switch copied := e.PerMillion < 1e6; {
 	case copied && o.Copies > machines:
-		return "copies", fmt.Errorf("%d copies of a block need %[1]d DataNodes, but there %s: set copies, or add machines", o.Copies, there(machines))
+		return "copies", fmt.Errorf("%d replicas of a block need %[1]d DataNodes, but there %s: lower `copies`, or add machines", o.Copies, there(machines))
 	case copied && o.Minimum > o.Copies:
-		return "minimum", fmt.Errorf("a write cannot need %d of %d %s", o.Minimum, o.Copies, words.Agree(o.Copies, "copy", "copies"))
+		return "minimum", fmt.Errorf("a write cannot require %d of %d %s", o.Minimum, o.Copies, words.Agree(o.Copies, "replica", "replicas"))
 	case o.erasure == nil:
 		return "", nil
 	case e.Data+e.Parity > 255:
-		return "erasure", fmt.Errorf("%d pieces are too many: at most 255", e.Data+e.Parity)
+		return "erasure", fmt.Errorf("%d fragments per block are too many: at most 255", e.Data+e.Parity)
 	case e.Data+e.Parity > machines:
-		return "erasure", fmt.Errorf("%d + %d pieces of a block need %d DataNodes, but there %s", e.Data, e.Parity, e.Data+e.Parity, there(machines))
+		return "erasure", fmt.Errorf("%d + %d fragments of a block need %d DataNodes, but there %s", e.Data, e.Parity, e.Data+e.Parity, there(machines))
 	case e.Write < e.Data || e.Write > e.Data+e.Parity:
-		return "erasure.write", fmt.Errorf("a write needs from %d to %d pieces, not %d", e.Data, e.Data+e.Parity, e.Write)
+		return "erasure.write", fmt.Errorf("a write must require from %d to %d fragments, not %d", e.Data, e.Data+e.Parity, e.Write)
 	}
 	return "", nil
 }
@@ -167,13 +167,13 @@ func there(machines int64) string {
 func (o *options) checkSizes() (string, error) {
 	switch {
 	case o.Text != "" && o.fidelity == counters:
-		return "fidelity", errors.New("a text needs real bytes")
+		return "fidelity", errors.New("`text` needs real data: set fidelity: bytes")
 	case o.Text != "" && int64(len(o.Text)) > textBlocksMax*min(o.BlockSize, sizeMax):
 		return "block", fmt.Errorf("the text would have more than %s blocks: choose larger ones", words.Grouped(textBlocksMax))
 	case o.FileSize < 1 || o.FileSize > sizeMax:
-		return "size", errors.New("a file has from 1 B to 32 TiB")
+		return "size", errors.New("the file size must be from 1 B to 32 TiB")
 	case o.BlockSize < 1 || o.BlockSize > sizeMax:
-		return "block", errors.New("a block has from 1 B to 32 TiB")
+		return "block", errors.New("the block size must be from 1 B to 32 TiB")
 	case o.Text == "" && o.FileSize/o.BlockSize > fileBlocksMax:
 		return "size", fmt.Errorf("a file of %s blocks is too large: at most %s", words.Grouped(o.FileSize/o.BlockSize), words.Grouped(fileBlocksMax))
 	}
@@ -181,13 +181,13 @@ func (o *options) checkSizes() (string, error) {
 	_, replicas, stored, memory := settings.Size()
 	switch room := float64(o.Capacity) * float64(o.disks*o.Machines()); {
 	case memory > imageMax || stored/float64(o.Machines()) > 1<<58:
-		return "files", fmt.Errorf("%s replicas are too many for a run: at most about %s", words.Grouped(replicas), words.Grouped(imageMax/2))
+		return "files", fmt.Errorf("%s replicas are too many to simulate: at most about %s", words.Grouped(replicas), words.Grouped(imageMax/2))
 	case o.fidelity == realBytes && replicas > realMax:
-		return "fidelity", fmt.Errorf("%s replicas are too many for real bytes: at most %s", words.Grouped(replicas), words.Grouped(realMax))
+		return "fidelity", fmt.Errorf("%s replicas are too many to simulate with real data: at most %s", words.Grouped(replicas), words.Grouped(realMax))
 	case o.Capacity > 0 && (stored > room || o.Capacity < min(settings.FileSize, o.BlockSize)):
 		return "capacity", fmt.Errorf("the files need %.4g GB with all replicas, and a block must fit on one disk, but %s have %.4g GB", stored/1e9, words.Count(o.disks*o.Machines(), "disk"), room/1e9)
 	case o.Capacity > 1<<53:
-		return "capacity", errors.New("a disk has at most 8 PiB")
+		return "capacity", errors.New("the disk capacity must be at most 8 PiB")
 	}
 	return "", nil
 }
@@ -199,20 +199,22 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	for _, l := range loadsOf(s, name) {
 		reads, writes := asks(l, ask.Read), asks(l, ask.Write)
 		if share := shared.Beyond(l, o.settings().Files); reads && share > 0.01 && o.Files > 0 {
-			all = append(all, fmt.Sprintf("about %.0f%% of the keys of %s have no file at first, and a read of them moves no bytes. Set files, or fewer keys.", 100*share, l.Name))
+			all = append(all, fmt.Sprintf("about %.0f%% of the keys of workload %q have no file at "+
+				"the start, so reading them transfers no data. Raise `files`, or use fewer keys.", 100*share, l.Name))
 		}
 		if needed := o.duration(s, cmp.Or(l.Site, experiments.Internet), writes); l.Calls == name && needed > l.Deadline {
-			all = append(all, fmt.Sprintf("an operation of %s may take %v even in an idle cluster, but its deadline is %v.", l.Name, needed.Round(time.Millisecond), l.Deadline))
+			all = append(all, fmt.Sprintf("an operation of workload %q may take %v even in an idle cluster, but its deadline is %v.", l.Name, needed.Round(time.Millisecond), l.Deadline))
 		}
 	}
 	for _, f := range s.Faults {
 		switch worn := f.Kind.Name == "worn-disk"; {
 		case !o.real() && (worn || shared.Damages(f.Kind)):
-			all = append(all, fmt.Sprintf("the fault %s does nothing to DataNodes whose replicas are only counted. Set fidelity: bytes.", f.Name))
+			all = append(all, fmt.Sprintf("fault %q has no effect on DataNodes that store no real data. Set fidelity: bytes.", f.Name))
 		case worn && o.carried(s, name) < min(o.settings().FileSize, o.BlockSize):
-			all = append(all, fmt.Sprintf("for the fault %s, a replica of this size writes only %d bytes to the disk of a DataNode.", f.Name, sample))
+			all = append(all, fmt.Sprintf("fault %q sees less data than you may expect: for a "+
+				"replica of this size, a DataNode writes only %d bytes to its simulated disk.", f.Name, sample))
 		case f.Kind.Name == "slow" && onlyDataNodes(s, name, f.Target):
-			all = append(all, fmt.Sprintf("the fault %s slows processors, which the transfers of a DataNode do not need. Use slow-disk, or degrade with bandwidth.", f.Name))
+			all = append(all, fmt.Sprintf("fault %q slows CPUs, but a DataNode's transfers use no CPU. Use slow-disk, or `degrade` with `bandwidth`.", f.Name))
 		}
 	}
 	return strings.Join(all[:min(3, len(all))], " Also, ")

@@ -19,8 +19,9 @@ import (
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
 		Name: "decommission", Target: "DataNodes of an hdfs", Example: "{decommission: A1, at: 10s, for: 20s}", New: func() param.Grouped { return decommission{} },
-		Doc: "DataNodes of an hdfs get no new blocks, and theirs are copied elsewhere. The event \"decommissioned\" tells when one can be switched off. " +
-			"They keep running, and take part again when the fault ends.",
+		Doc: "Decommissions DataNodes of an `hdfs` system: they receive no new blocks, and their blocks are copied " +
+			"to other DataNodes. The event `decommissioned` marks when a DataNode can safely be switched off. " +
+			"The DataNodes keep running, and return to service when the fault ends.",
 	}}
 }
 

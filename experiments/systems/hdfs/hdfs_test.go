@@ -141,20 +141,20 @@ func TestScenariosHaveTheDefaultsOfTheLibrary(t *testing.T) {
 
 func TestImpossibleSettings(t *testing.T) {
 	for setting, want := range map[string]string{
-		"copies=4":                               "4 copies of a block need 4 DataNodes, but there are only 3",
-		"minimum=4":                              "a write cannot need 4 of 3 copies",
-		"erasure={}":                             "6 + 3 pieces of a block need 9 DataNodes",
-		"namenodes=2":                            "with the key coordinator there are two",
-		"journalnodes=3":                         "name a coordinator",
+		"copies=4":                               "4 replicas of a block need 4 DataNodes, but there are only 3",
+		"minimum=4":                              "a write cannot require 4 of 3 replicas",
+		"erasure={}":                             "6 + 3 fragments of a block need 9 DataNodes",
+		"namenodes=2":                            "two if `coordinator` is set",
+		"journalnodes=3":                         "set `coordinator`",
 		"coordinator=fs":                         "expected the name of a system of kind coordinator",
 		"capacity=2KiB":                          "the files need",
-		"size=0B":                                "a file has from 1 B",
-		"block=0B":                               "a block has from 1 B",
-		"block=4194304TiB":                       "a block has from 1 B",
-		"transfer=0B/s":                          "more than 0",
-		"files=200000000":                        "too many for a run",
+		"size=0B":                                "the file size must be from 1 B",
+		"block=0B":                               "the block size must be from 1 B",
+		"block=4194304TiB":                       "the block size must be from 1 B",
+		"transfer=0B/s":                          "above 0 B/s",
+		"files=200000000":                        "too many to simulate",
 		"size=30TB":                              "blocks is too large",
-		"erasure={data: 2, parity: 1, write: 1}": "a write needs from 2 to 3 pieces",
+		"erasure={data: 2, parity: 1, write: 1}": "a write must require from 2 to 3 fragments",
 	} {
 		_, err := decode.File("fs.yaml", []byte(single), []string{"systems.fs." + setting}, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "--set:1:") {

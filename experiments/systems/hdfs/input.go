@@ -15,7 +15,7 @@ func Settings(s *experiments.Scenario, name string) (protocol.Options, error) {
 			return o.settings(), nil
 		}
 	}
-	return protocol.Options{}, fmt.Errorf("%s is no system of kind hdfs", name)
+	return protocol.Options{}, fmt.Errorf("%q is not a system of kind hdfs", name)
 }
 
 // Dial lets a process of such a system reach the blocks.

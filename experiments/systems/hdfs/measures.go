@@ -29,16 +29,19 @@ func audits() []*experiments.Measure {
 	}
 	return []*experiments.Measure{
 		audit("lost", "blocks", "the system SYSTEM lost VALUE blocks", "blocks that SYSTEM lost", "blocks lost",
-			"Blocks of which too few good replicas are on any disk at the end of the run, whether or not the NameNode knows, and those that were lost before their file was replaced. A machine that has only crashed still has its disks: see \"missing\". If the edit log is lost, all blocks are.",
+			"How many blocks were permanently lost. A block is lost if too few intact replicas remain on disk at the end of the "+
+				"run, whether or not the NameNode knows. A lost block still counts if its file was overwritten later. A crashed machine keeps "+
+				"its disks, so its blocks are not lost: see `missing`. If the edit log is lost, all blocks are lost.",
 			func(a *account) int64 { return a.Lost + a.Gone }),
 		audit("missing", "blocks", "in the end SYSTEM was missing VALUE blocks", "blocks of SYSTEM that cannot be read", "unreadable blocks",
-			"Blocks that cannot be read at the end of the run, because they are lost, or their good replicas are on dead disks or on DataNodes that are down.",
+			"How many blocks cannot be read at the end of the run. They are either lost, or their intact replicas are on failed disks or on DataNodes that are down.",
 			func(a *account) int64 { return a.Missing }),
 		audit("corrupt", "blocks", "in the end SYSTEM had VALUE blocks with a corrupt replica", "blocks of SYSTEM with a corrupt replica", "blocks with a corrupt replica",
-			"Blocks that have a corrupt replica at the end of the run, whether or not anybody has noticed. count(corrupt-replica) tells how many were found.",
+			"How many blocks have a corrupt replica at the end of the run, whether or not it has been "+
+				"detected. count(corrupt-replica) gives the number of corrupt replicas that were detected.",
 			func(a *account) int64 { return a.Corrupt }),
 		audit("lost-writes", "writes", "the system SYSTEM lost VALUE writes that it had acknowledged", "acknowledged writes that SYSTEM lost", "acknowledged writes lost",
-			"Writes and deletions that a NameNode has acknowledged, and that the next one would not find in the edit log.",
+			"How many writes and deletions a NameNode acknowledged that the next active NameNode would not find in the edit log.",
 			func(a *account) int64 { return a.LostWrites }),
 	}
 }
@@ -53,17 +56,22 @@ func rules() []*experiments.Measure {
 			},
 		}
 	}
-	progress := rule("replicated", "After the last fault, each block that can be read has all its replicas, on as many racks as its placement asks for. Where too few racks are up, those that are up suffice. "+
-		"It is undecided while the NameNode may still get there, or while rot waits for the scanner. A run is not judged if it ends without a NameNode at work, or with a fault that hinders copies. Nor does the rule hold while blocks are missing, or have too few replicas for lack of DataNodes or room: such a run is not judged either. The command hunt applies this rule to every hdfs.", replicated)
+	progress := rule("replicated", "Checks that, after the last fault, every readable block returns to full replication "+
+		"on as many racks as `placement` requires. If too few racks are up, all racks that are up are enough. "+
+		"The result is undecided while the NameNode may still finish the repairs, or while the block scanner has yet to detect bit rot. A "+
+		"run is not evaluated if it ends without a working NameNode, with a fault that obstructs re-replication, with missing blocks, or with too "+
+		"few DataNodes or too little space for all replicas. `nines hunt` applies this check to every `hdfs` system.", replicated)
 	progress.Progress = true
 	return []*experiments.Measure{
-		rule("intact", "No read returned other bytes than were written. Replicas that are only counted have no bytes, so that it always holds.", func(_ *experiments.Observation, a *account) experiments.Quantity {
+		rule("intact", "Checks that every read returned the data that was written. With "+
+			"`fidelity: counters` no data is stored, so the check always passes.", func(_ *experiments.Observation, a *account) experiments.Quantity {
 			if a.WrongReads > 0 {
-				return verdict("clients got other bytes than were written, in " + words.Count(a.WrongReads, "block"))
+				return verdict("clients read data that differs from what was written, in " + words.Count(a.WrongReads, "block"))
 			}
 			return verdict("")
 		}),
-		rule("invariants", "The edit log has one edit for each txid, and each NameNode that becomes active finds all that were committed.", func(_ *experiments.Observation, a *account) experiments.Quantity {
+		rule("invariants", "Checks that the edit log has exactly one edit per transaction ID "+
+			"(txid), and that each NameNode that becomes active finds all committed edits.", func(_ *experiments.Observation, a *account) experiments.Quantity {
 			return verdict(a.Fork)
 		}),
 		progress,
@@ -104,19 +112,23 @@ func histories() []*experiments.Measure {
 		{Name: "under-replicated", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "blocks", Evaluate: underReplicated,
 			Clause: "on average, SYSTEM knew of VALUE blocks with too few replicas WHEN", Label: "under-replicated blocks of SYSTEM WHEN",
 			Title: "under-replicated blocks", Example: "under-replicated(fs)",
-			Doc: "The mean number of blocks that the active NameNode wants to repair, over time. They have too few replicas or racks, and can still be read. The blocks of a silent DataNode count only once it is declared dead."},
+			Doc: "The number of blocks that the active NameNode knows to need re-replication, averaged over time. These blocks are still readable, " +
+				"but have too few replicas or are on too few racks. The blocks of an unresponsive DataNode count only once it is declared dead."},
 		{Name: "detection", Args: fault, Unit: experiments.Span, Whole: true, Evaluate: detection,
 			Clause: "the NameNode of SYSTEM declared a DataNode dead VALUE after FAULT", Label: "time from FAULT until SYSTEM declares a DataNode dead",
 			Title: "time to declare a DataNode dead", Example: "detection(fs, crash)",
-			Doc: "The time from the first strike of a fault until the active NameNode next declares a DataNode dead. It is unknown if it does not."},
+			Doc: "The time from the first occurrence of a fault until the active NameNode next declares a DataNode dead. The value is unknown if no DataNode is declared dead."},
 		{Name: "replication-time", Args: fault, Unit: experiments.Recovery, Whole: true, Evaluate: replicationTime,
-			Clause: "all blocks of SYSTEM had their replicas again VALUE after FAULT", Label: "time from FAULT to full replication of SYSTEM",
+			Clause: "all blocks of SYSTEM were fully replicated again VALUE after FAULT", Label: "time from FAULT to full replication of SYSTEM",
 			Title: "time to full replication", Example: "replication-time(fs, crash)",
-			Doc: "The median time from a strike of a fault to full replication, with the time until the NameNode notices. It does not end while a block is missing, or if nobody notices. duration(re-replication) is the copying alone."},
+			Doc: "The median time from an occurrence of a fault until all blocks are fully replicated again, " +
+				"including the time that the NameNode needs to detect the failure. The clock keeps running while a block is " +
+				"missing or the damage is undetected. For the copying alone, use duration(re-replication)."},
 		{Name: "throughput", Args: []experiments.Arg{measures.System, {Name: "kind", Type: experiments.ArgKind, Optional: true}, measures.When}, Unit: experiments.PerOperation, Counts: "MB/s", Evaluate: throughput,
 			Clause: "the KIND of SYSTEM moved VALUE MB per second WHEN", Label: "data moved by the KIND of SYSTEM WHEN, MB/s",
 			Title: "throughput of KIND, MB/s", Example: "throughput(fs, reads)",
-			Doc: "Megabytes (10^6 bytes) per second of the blocks that clients have read or written. A block counts once, when it is complete, even if its operation fails later. Repairs do not count: see \"transferred\"."},
+			Doc: "Megabytes (10^6 bytes) per second that clients read or wrote. Each block counts once, when its transfer " +
+				"completes, even if the operation fails later. Re-replication traffic is excluded: see `transferred`."},
 	}
 }
 

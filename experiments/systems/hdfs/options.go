@@ -42,63 +42,91 @@ const (
 
 func (o *options) Params() []param.Param {
 	copied := param.Unless(func() bool { return o.erasure == nil || o.erasure.share < 1 }, "all files are erasure-coded")
-	random := param.Unless(func() bool { return o.Text == "" }, "the text is the only file, and has a size of its own")
+	random := param.Unless(func() bool { return o.Text == "" }, "`text` is set, which provides the only file and determines its size")
 	return append([]param.Param{
 		{Name: "machines", Synonyms: []param.Synonym{{Name: "datanodes"}}, Value: param.Places(&o.Replicas), Doc: "DataNodes, by site or zone; default: all machines of all sites"},
 		{Name: "disks", Value: param.Int(&o.disks, 1, disksMax), Default: "1", Doc: "disks of each DataNode"},
 		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Default: "100MB/s", Doc: "sequential speed of one disk, which all its reads and writes share"},
 		{Name: "capacity", Value: param.Size(&o.Capacity), Doc: "capacity of one disk, such as 8TB; a full DataNode gets no more blocks; default: no limit"},
-		{Name: "files", Value: param.Int(&o.Files, 0, blocksMax), Default: "100", Idle: random, Doc: "files that exist when the run begins; they have the keys from 0 on"},
+		{Name: "files", Value: param.Int(&o.Files, 0, blocksMax), Default: "100", Idle: random,
+			Doc: "number of files that exist when the run begins; workloads address them as keys 0, 1, 2 and so on"},
 		{Name: "size", Value: param.Size(&o.FileSize), Default: "1MiB", Idle: random, Doc: "size of each file"},
 		{Name: "text", Value: param.File(&o.textFile, &o.Text),
-			Doc: "a text file of at most 4 MiB in the scenario's folder, or under files. It is the only file at first, with the key 0, and a mapreduce really computes on it; default: files have random bytes"},
+			Doc: "a text file to store, so that a `mapreduce` job can compute a real result from it. It may have at most 4 MiB, and must be in the " +
+				"scenario's folder or in its top-level `files`. It is the only file at the start, with key 0; default: files contain random bytes"},
 		{Name: "block", Value: param.Size(&o.BlockSize), Default: "128MiB", Idle: param.Unless(func() bool { return o.settings().FileSize > min(o.BlockSize, 128<<20) }, "a file fits into one block: set size"),
-			Doc: "size of a block, or of each piece of an erasure-coded one (dfs.blocksize)"},
-		{Name: "copies", Value: param.Int(&o.Copies, 1, 512), Default: "3", Idle: copied, Doc: "copies of each block (dfs.replication)"},
-		{Name: "minimum", Value: param.Int(&o.Minimum, 1, 512), Default: "1", Idle: copied, Doc: "copies that a write needs, and that safe mode waits for (dfs.namenode.replication.min)"},
-		{Name: "erasure", Value: param.MaybeGroup(&o.erasure, ""), Doc: "store files with a Reed–Solomon code instead of copies; default: no file"},
+			Doc: "block size, or with erasure coding the size of each fragment (dfs.blocksize)"},
+		{Name: "copies", Value: param.Int(&o.Copies, 1, 512), Default: "3", Idle: copied, Doc: "replication factor: the number of replicas of each block (dfs.replication)"},
+		{Name: "minimum", Value: param.Int(&o.Minimum, 1, 512), Default: "1", Idle: copied,
+			Doc: "how many replicas of a block must be stored for a write to succeed. Safe mode waits for the same number (dfs.namenode.replication.min)"},
+		{Name: "erasure", Value: param.MaybeGroup(&o.erasure, ""),
+			Doc: "store files with Reed–Solomon erasure coding instead of replication. Each block " +
+				"becomes data and parity fragments on different DataNodes; default: no erasure coding"},
 		{Name: "placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
-			Doc: "two-racks: one copy in a rack and two in another, as HDFS does; spread: evenly over as many racks as possible; random: without regard to racks. Erasure-coded pieces are spread, unless this is random. Zones play no part"},
+			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
+				"as many racks as possible; `random`: ignoring racks. Erasure-coded fragments use `spread` unless this is `random`. Zones are ignored"},
 		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters", automatic, realBytes, counters), Default: "auto",
-			Doc: "bytes: replicas have real bytes and checksums on virtual disks; of a replica above 64 KiB, or of more than 64 MiB in all, these are the first 512. counters: replicas are only counted, so faults that damage bytes or wear disks do nothing. auto: bytes for up to 30,000 replicas"},
+			Doc: "how much detail is simulated. `bytes`: replicas hold real data and checksums on simulated disks. If a replica exceeds 64 KiB, " +
+				"or all replicas together exceed 64 MiB, only the first 512 bytes of each are stored. `counters`: replicas hold no data, so faults that " +
+				"corrupt data or wear out disks have no effect. `auto`: `bytes` for up to 30,000 replicas, otherwise `counters`"},
 		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "60s",
-			Doc: "how long a client or a DataNode waits for a silent DataNode (dfs.client.socket-timeout); in a pipeline, a twelfth more for each DataNode behind. For a NameNode a client waits at most 20s"},
+			Doc: "how long a client or DataNode waits for an unresponsive DataNode (dfs.client.socket-timeout). In a write " +
+				"pipeline, the timeout grows by one twelfth for each downstream DataNode. A client waits at most 20s for a NameNode"},
 	}, append(o.repairParams(), o.nameNodeParams()...)...)
 }
 
 func (o *options) repairParams() []param.Param {
 	return []param.Param{
-		{Name: "heartbeat", Value: param.Duration(&o.Heartbeat, time.Millisecond, param.Day), Default: "3s", Doc: "time between two heartbeats of a DataNode, and between two rounds in which the NameNode orders copies"},
+		{Name: "heartbeat", Value: param.Duration(&o.Heartbeat, time.Millisecond, param.Day), Default: "3s", Doc: "time between a DataNode's heartbeats. The NameNode schedules re-replication equally often"},
 		{Name: "recheck", Value: param.Duration(&o.Recheck, time.Millisecond, param.Day), Default: "5m",
-			Doc: "time between two searches for dead DataNodes. One is dead after 2 × recheck + 10 × heartbeat of silence, which is 630s (dfs.namenode.heartbeat.recheck-interval)"},
+			Doc: "how often the NameNode checks for dead DataNodes. It declares a DataNode dead after 2 × `recheck` + 10 × " +
+				"`heartbeat` without a heartbeat, which is 630s by default (dfs.namenode.heartbeat.recheck-interval)"},
 		{Name: "stale", Value: param.Duration(&o.Stale, time.Millisecond, param.Day),
-			Doc: "reads and writes avoid a DataNode that has been silent for this long, such as 30s, and the search for dead ones is as frequent (dfs.namenode.avoid.read.stale.datanode, and the same for writes); default: it is used until it is dead"},
-		{Name: "streams", Value: param.Int(&o.Streams, 1, 10_000), Default: "2", Doc: "copies that a DataNode sends at a time for repairs (dfs.namenode.replication.max-streams); twice as many may wait if they are urgent"},
-		{Name: "work", Value: param.Int(&o.Work, 1, 10_000), Default: "2", Doc: "blocks that a round looks at, for each live DataNode (dfs.namenode.replication.work.multiplier.per.iteration)"},
-		{Name: "copy-speed", Value: param.Bandwidth(&o.CopySpeed), Doc: "highest speed of one copy for a repair; default, or 0B/s: no limit"},
+			Doc: "reads and writes avoid a DataNode that has sent no heartbeat for this long, such as 30s. The NameNode then also checks for dead DataNodes " +
+				"this often (dfs.namenode.avoid.read.stale.datanode, and the same for writes); default: a DataNode is used until it is declared dead"},
+		{Name: "streams", Value: param.Int(&o.Streams, 1, 10_000), Default: "2",
+			Doc: "how many replicas a DataNode sends concurrently for re-replication " +
+				"(dfs.namenode.replication.max-streams). For urgent blocks, twice as many transfers may be queued"},
+		{Name: "work", Value: param.Int(&o.Work, 1, 10_000), Default: "2",
+			Doc: "how many blocks per live DataNode the NameNode considers each time it schedules " +
+				"re-replication (dfs.namenode.replication.work.multiplier.per.iteration)"},
+		{Name: "copy-speed", Value: param.Bandwidth(&o.CopySpeed), Doc: "bandwidth limit for each re-replication transfer; default, or 0B/s: no limit"},
 		{Name: "copy-timeout", Value: param.Duration(&o.CopyTimeout, time.Millisecond, param.Day), Default: "5m",
-			Doc: "a copy that has not arrived after this time is ordered again; the NameNode checks that as often (dfs.namenode.reconstruction.pending.timeout-sec)"},
-		{Name: "scan", Value: param.Duration(&o.Scan, time.Millisecond, 10*year), Default: "21d", Idle: param.Unless(o.real, "replicas are only counted, and have no checksums"),
-			Doc: "time between two checks of all checksums of a DataNode (dfs.datanode.scan.period.hours)"},
+			Doc: "the NameNode reschedules a re-replication that has not finished within this time. It also " +
+				"checks for overdue transfers this often (dfs.namenode.reconstruction.pending.timeout-sec)"},
+		{Name: "scan", Value: param.Duration(&o.Scan, time.Millisecond, 10*year), Default: "21d", Idle: param.Unless(o.real, "replicas hold no real data, so they have no checksums"),
+			Doc: "how often a DataNode's block scanner verifies the checksums of all its replicas (dfs.datanode.scan.period.hours)"},
 	}
 }
 
 func (o *options) nameNodeParams() []param.Param {
 	f, pair := &o.Failover, param.Unless(o.paired, "there is one NameNode: for two, name a coordinator")
 	return []param.Param{
-		{Name: "namenodes", Value: param.Places(&o.nameNodes), Doc: "where the NameNodes are; they are further machines. Default: one at the first site, or with a coordinator two at the first two"},
-		{Name: "safe-mode", Value: param.Group(&o.safeMode, "threshold"), Default: "99.9%", Doc: "after a restart the NameNode takes no writes and orders no copies until enough blocks are reported"},
+		{Name: "namenodes", Value: param.Places(&o.nameNodes),
+			Doc: "where the NameNodes run, on machines in addition to the DataNodes. Default: one at " +
+				"the first site, or with `coordinator` one at each of the first two sites"},
+		{Name: "safe-mode", Value: param.Group(&o.safeMode, "threshold"), Default: "99.9%",
+			Doc: "after a restart, the NameNode rejects writes and schedules no re-replication until DataNodes have reported enough blocks"},
 		{Name: "startup", Value: param.Maybe(&o.startup, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
-			Doc: "how long a restarted NameNode loads its image; by default 5s for each million blocks"},
-		{Name: "coordinator", Value: param.Text(&o.coordinator), Doc: "the name of a system of kind coordinator. It elects one of two NameNodes, each of which has a controller on its machine (ZKFC); default: there is one NameNode"},
-		{Name: "journalnodes", Value: param.Places(&o.journalNodes), Doc: "with a coordinator: where the JournalNodes are, which keep the edit log; by default there are three, spread over the sites"},
-		{Name: "roll", Value: param.Duration(&o.Roll, time.Millisecond, param.Day), Default: "2m", Idle: pair, Doc: "time between two segments of the edit log. A JournalNode that has missed edits gets none until the next"},
-		{Name: "health", Value: param.Group(&o.health, "timeout"), Default: "45s", Idle: pair, Doc: "how a controller checks its NameNode"},
-		{Name: "takeover", Value: param.Duration(&f.Takeover, 0, param.Day), Default: "0s", Idle: pair, Doc: "how long a standby needs to catch up, after fencing"},
+			Doc: "how long a restarted NameNode takes to load its namespace image (fsimage); by default 5s per million blocks"},
+		{Name: "coordinator", Value: param.Text(&o.coordinator),
+			Doc: "enables NameNode high availability. Give the name of a system of kind `coordinator`, which elects the active one " +
+				"of two NameNodes. Each NameNode has a failover controller (ZKFC) on its machine; default: a single NameNode"},
+		{Name: "journalnodes", Value: param.Places(&o.journalNodes),
+			Doc: "where the JournalNodes run, which store the shared edit log. Requires `coordinator`; by default there are three, spread over the sites"},
+		{Name: "roll", Value: param.Duration(&o.Roll, time.Millisecond, param.Day), Default: "2m", Idle: pair,
+			Doc: "how often the NameNode starts a new segment of the edit log. A " +
+				"JournalNode that has missed edits receives no more until the next segment"},
+		{Name: "health", Value: param.Group(&o.health, "timeout"), Default: "45s", Idle: pair, Doc: "the health check that each failover controller (ZKFC) runs on its NameNode"},
+		{Name: "takeover", Value: param.Duration(&f.Takeover, 0, param.Day), Default: "0s", Idle: pair,
+			Doc: "how long the standby NameNode takes to catch up on the edit log in a failover, after fencing"},
 		{Name: "fencing", Value: param.Choice(&f.Fencing, "ask ssh ssh-only none", protocol.Ask, protocol.SSH, protocol.SSHOnly, protocol.NoFencing), Default: "ask", Idle: pair,
-			Doc: "what a controller does about the other NameNode before a failover. ask: it asks it to step down and then goes on, after 5s if that hangs and 40s if its machine is silent (shell(/bin/true)); " +
-				"ssh: it then also kills it, or tries for 30s; ssh-only: the same, but it goes on only if that has worked (sshfence alone); none: it trusts the lock, which HDFS cannot be set to"},
-		{Name: "epochs", Value: param.Bool(&o.epochs), Default: "true", Idle: pair, Doc: "JournalNodes refuse a NameNode whose epoch is old; false: they take any edits, as a shared folder would"},
+			Doc: "how the failover controller fences the old NameNode. `ask`: request that it step down, then proceed " +
+				"regardless, after 5s if the NameNode hangs or 40s if its machine is unreachable (shell(/bin/true)). " +
+				"`ssh`: also try for up to 30s to kill it, then proceed regardless. `ssh-only`: like `ssh`, but proceed only if " +
+				"fencing succeeded (sshfence alone). `none`: rely on the coordinator's lock alone, which real HDFS does not allow"},
+		{Name: "epochs", Value: param.Bool(&o.epochs), Default: "true", Idle: pair,
+			Doc: "JournalNodes reject edits from a NameNode with an old epoch, which fences it; `false`: they accept all edits, as a shared folder would"},
 		{Name: "restart", Value: param.Duration(&o.restart, 0, year), Default: "10s", Idle: pair, Doc: "how long a NameNode stays down after it has aborted or was killed by fencing"},
 	}
 }
@@ -110,10 +138,14 @@ type erasure struct {
 
 func (e *erasure) Params() []param.Param {
 	return []param.Param{
-		{Name: "data", Value: param.Int(&e.data, 1, 254), Default: "6", Doc: "pieces of a block that suffice to read it"},
-		{Name: "parity", Value: param.Int(&e.parity, 1, 254), Default: "3", Doc: "further pieces; a block survives the loss of so many"},
-		{Name: "write", Value: param.Int(&e.write, 1, 255), Doc: "pieces that must be stored for a write to succeed, from data to data + parity; default: as many as data, like HDFS"},
-		{Name: "share", Value: param.Share(&e.share), Default: "100%", Doc: "share of the files that are erasure-coded, evenly among the keys; the others have copies"},
+		{Name: "data", Value: param.Int(&e.data, 1, 254), Default: "6",
+			Doc: "number of data fragments per erasure-coded block. Any set of that many fragments is enough to read the block"},
+		{Name: "parity", Value: param.Int(&e.parity, 1, 254), Default: "3",
+			Doc: "number of parity fragments per erasure-coded block. The block survives the loss of that many fragments"},
+		{Name: "write", Value: param.Int(&e.write, 1, 255),
+			Doc: "how many fragments of a block must be stored for a write to succeed, from `data` to `data` + `parity`; default: `data`, as in HDFS"},
+		{Name: "share", Value: param.Share(&e.share), Default: "100%",
+			Doc: "share of the files that are erasure-coded, spread evenly over the keys; the other files are replicated"},
 	}
 }
 
@@ -124,9 +156,9 @@ type safeMode struct {
 
 func (s *safeMode) Params() []param.Param {
 	return []param.Param{
-		{Name: "threshold", Value: param.Share(&s.threshold), Default: "99.9%", Doc: "share of the blocks that must be reported"},
-		{Name: "extension", Value: param.Duration(&s.extension, 0, param.Day), Default: "30s", Doc: "how long it waits after that"},
-		{Name: "longest", Value: param.Duration(&s.longest, time.Millisecond, year), Doc: "an operator ends safe mode after this time; default: nobody does"},
+		{Name: "threshold", Value: param.Share(&s.threshold), Default: "99.9%", Doc: "share of the blocks that DataNodes must report before the NameNode can leave safe mode"},
+		{Name: "extension", Value: param.Duration(&s.extension, 0, param.Day), Default: "30s", Doc: "how long the NameNode stays in safe mode after `threshold` is reached"},
+		{Name: "longest", Value: param.Duration(&s.longest, time.Millisecond, year), Doc: "an operator forces the NameNode out of safe mode after this time; default: never"},
 	}
 }
 
@@ -134,8 +166,9 @@ type health struct{ interval, timeout time.Duration }
 
 func (h *health) Params() []param.Param {
 	return []param.Param{
-		{Name: "interval", Value: param.Duration(&h.interval, time.Millisecond, param.Day), Default: "1s", Doc: "time between two checks; the next one finds a killed NameNode"},
-		{Name: "timeout", Value: param.Duration(&h.timeout, time.Millisecond, param.Day), Default: "45s", Doc: "how long it waits for a NameNode that hangs"},
+		{Name: "interval", Value: param.Duration(&h.interval, time.Millisecond, param.Day), Default: "1s",
+			Doc: "time between health checks of the NameNode; a killed NameNode is detected at the next check"},
+		{Name: "timeout", Value: param.Duration(&h.timeout, time.Millisecond, param.Day), Default: "45s", Doc: "how long a health check waits for a NameNode that hangs"},
 	}
 }
 

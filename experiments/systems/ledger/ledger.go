@@ -21,13 +21,22 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "ledger",
-		Doc: "A service with its database, which counts stock, payments or bookings for each key. The operations reserve, charge and book each take one unit for an order, and release, refund and cancel give one back. " +
-			"An order is one operation of a load, with all that systems do for it. A no, such as sold out, is an answer in time: a service or a saga that gets it makes no further calls. " +
-			"An effect and its idempotency key are one write. A ledger also takes part in the two-phase commit of a saga. It has no limit on threads: for that, put a service in front.",
+		Doc: "A service with its own database that tracks stock, payments or bookings per key. Use it, alone or as a step of a " +
+			"`saga`, to study double charges, overselling and idempotency keys.\n\n" +
+			"The operations `reserve`, `charge` and `book` each take one unit for an order. Their compensations (undos), `release`, `refund` " +
+			"and `cancel`, give one unit back. " +
+			"An order is one operation of a workload, including all calls that it causes. The ledger may decline a request, for example when an item is " +
+			"sold out. That counts as a response, not as a failure, and the calling service or saga makes no further calls for the order.\n\n" +
+			"An operation's effect and its idempotency key are written atomically. A ledger can also take part in a " +
+			"saga's two-phase commit. It has no thread limit: to model one, put a `service` in front of it.",
 		Differences: []experiments.Difference{
-			{Product: "Stripe", Text: "It keeps a key for at least 24 hours and compares the request, as idempotency: 24h does. It answers 409 while the first request runs; here both do the work, and the second to commit gets the answer of the first."},
-			{Product: "Stripe", Text: "Its first API stores an error 500 under the key, too. Here an error stores nothing, so a retry can succeed. Payments have no amounts here: each is one unit."},
-			{Product: "Apache Seata", Text: "Its TCC fence is undo: fenced. It allows an empty rollback and rejects the late try. Here the mark is never cleaned up."},
+			{Product: "Stripe", Text: "Stripe keeps an idempotency key for at least 24 hours and compares each retry with the " +
+				"original request, like `idempotency: 24h`. It responds with 409 to a retry while the first request is still running. In the " +
+				"model both requests are processed, and the second to commit receives the response of the first."},
+			{Product: "Stripe", Text: "Stripe's API v1 also stores a 500 error under the idempotency key. In the model " +
+				"errors are not stored, so a retry can succeed. Payments in the model have no amounts: each is one unit."},
+			{Product: "Apache Seata", Text: "Seata's TCC fence corresponds to `undo: fenced`: it accepts a rollback that arrives " +
+				"before its try request, and then rejects the late try. In the model the fence record is never cleaned up."},
 		},
 		Verbs:    protocol.Verbs,
 		Keeps:    190,
@@ -50,15 +59,24 @@ type options struct {
 func (o *options) Params() []param.Param {
 	return o.Around(
 		param.Param{Name: "stock", Value: param.Maybe(&o.Stock, func(n *int64) param.Value { return param.Int(n, 0, 1e12) }),
-			Doc: "how many units each key has. When they are taken, it is sold out; nothing restocks it; default: no limit"},
-		param.Param{Name: "service", Value: param.Times(&o.Service), Doc: "how long a request takes before its effect. Any number overlap, and one with a known idempotency key takes no time; default: no time"},
-		param.Param{Name: "declines", Value: param.Share(&o.Declines), Default: "0%", Doc: "share of the operations that get a no, as a card that is declined. Their retries get it too. An undo is never declined"},
-		param.Param{Name: "errors", Value: param.Share(&o.Errors), Default: "0%", Doc: "share of the attempts, undos too, that fail without an effect. The caller cannot tell that there was none"},
-		param.Param{Name: "idempotency", Value: param.MaybeGroup(&o.keys, "retention"), Doc: "store each answer under an idempotency key, and give it again to a request with that key; default: each request is a new one"},
+			Doc: "how many units of each key (item) are in stock. Once all are taken, the item is sold out, and it is never restocked; default: no limit"},
+		param.Param{Name: "service", Value: param.Times(&o.Service),
+			Doc: "how long a request is processed before it takes effect. Any number of requests can run " +
+				"concurrently. A request with a known idempotency key takes no time; default: no time"},
+		param.Param{Name: "declines", Value: param.Share(&o.Declines), Default: "0%",
+			Doc: "share of the operations that the ledger declines, like a declined credit card. Their " +
+				"retries are declined too. A compensation, such as a refund, is never declined"},
+		param.Param{Name: "errors", Value: param.Share(&o.Errors), Default: "0%",
+			Doc: "share of the attempts, including compensations, that fail without taking effect. The caller cannot tell whether the attempt took effect"},
+		param.Param{Name: "idempotency", Value: param.MaybeGroup(&o.keys, "retention"),
+			Doc: "store each response under an idempotency key, and replay it for later " +
+				"requests with the same key; default: every request is treated as new"},
 		param.Param{Name: "undo", Value: param.Maybe(&o.undo, func(u *protocol.Undo) param.Value {
 			return param.Choice(u, "blind matched fenced", protocol.Blind, protocol.Matched, protocol.Fenced)
-		}), Doc: "what an undo does; blind: it gives a unit back, even if its order holds none; matched: it gives back only what its order holds; " +
-			"fenced: it also leaves a mark, which turns away an operation of that order that comes later; default: fenced with idempotency, else blind"},
+		}),
+			Doc: "how a compensation, such as a refund, is handled. `blind`: always give a unit back, " +
+				"even if the order never took one; `matched`: give back only what the order holds; " +
+				"`fenced`: like `matched`, and also reject any operation of that order that arrives after the compensation; default: `fenced` if `idempotency` is set, otherwise `blind`"},
 	)
 }
 
@@ -68,13 +86,14 @@ type keys struct{ protocol.Keys }
 func (k *keys) Params() []param.Param {
 	return []param.Param{
 		{Name: "retention", Value: param.Duration(&k.Retention, time.Millisecond, 365*param.Day), Default: "24h",
-			Idle: param.Unless(func() bool { return k.Scope != protocol.PerAttempt }, "with per: attempt no key comes again"),
-			Doc:  "how long a key is kept after its first answer. A later retry is a new request"},
+			Idle: param.Unless(func() bool { return k.Scope != protocol.PerAttempt }, "with `per: attempt`, no idempotency key is ever reused"),
+			Doc:  "how long an idempotency key is kept after its first response. A retry that arrives later is treated as a new request"},
 		{Name: "per", Value: param.Choice(&k.Scope, "request attempt user", protocol.PerRequest, protocol.PerAttempt, protocol.PerUser), Default: "request",
-			Doc: "what callers make a key for; request: all its retries have that key; attempt: each retry has a new one; user: all requests of a user have the same. The last two are common mistakes"},
+			Doc: "how callers generate idempotency keys. `request`: one key for a request and all its retries; `attempt`: a " +
+				"new key for each retry; `user`: one key for all requests of a user. The last two are common mistakes"},
 		{Name: "compare", Value: param.Choice(&k.Unchecked, "true false", false, true), Default: "true",
-			Idle: param.Unless(func() bool { return k.Scope == protocol.PerUser }, "only with per: user do two requests have the same key"),
-			Doc:  "true: a key that comes with another request is declined; false: that request gets the stored answer, and has no effect"},
+			Idle: param.Unless(func() bool { return k.Scope == protocol.PerUser }, "different requests share an idempotency key only with `per: user`"),
+			Doc:  "what happens when a different request reuses an idempotency key. `true`: it is declined; `false`: it receives the stored response, and has no effect"},
 	}
 }
 

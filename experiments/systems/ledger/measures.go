@@ -18,28 +18,31 @@ func measuresOfLedgers() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "at-most-once", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: atMostOnce,
 			Label: "no operation took effect twice at SYSTEM", Example: "at-most-once(pay)",
-			Doc: "Whether no reserve, charge or book takes effect twice, however often it is sent. A double charge counts even if it is refunded later."},
+			Doc: "Checks that no `reserve`, `charge` or `book` operation takes effect twice, however " +
+				"often it is retried. A double charge is a violation even if it is refunded later."},
 		{Name: "repeated", Args: timed, Unit: experiments.Count, Evaluate: repeated,
 			Clause: "VALUE operations took effect more than once at SYSTEM WHEN", Label: "operations done twice at SYSTEM WHEN",
 			Title: "operations done twice", Example: "repeated(pay)",
-			Doc: "How many operations took effect more than once: the double charges. Undos do not count. An operation belongs to the part of the run in which it first took effect."},
+			Doc: "How many operations took effect more than once, such as double charges. Compensations " +
+				"are excluded. An operation is counted in the period in which it first took effect."},
 		{Name: "repeat-rate", Args: timed, Unit: experiments.Share, Evaluate: repeatRate,
 			Clause: "VALUE of the operations that took effect at SYSTEM WHEN did so more than once", Label: "operations done twice at SYSTEM WHEN",
 			Title: "share of operations done twice", Example: "repeat-rate(pay)",
-			Doc: "The same as repeated, as a share of the operations that took effect."},
+			Doc: "The share of operations that took effect more than once, among all that took effect. See `repeated`."},
 		{Name: "oversold", Args: system, Unit: experiments.Count, Whole: true, Check: hasStock, Evaluate: oversold,
 			Clause: "the sales of SYSTEM exceeded its stock by VALUE items", Label: "items that SYSTEM oversold",
 			Title: "oversold items", Example: "oversold(stock)",
-			Doc: "How many items were promised beyond the stock, summed over the keys, at the end of the run. An operation that got a yes counts once, unless an undo of its order has reached the ledger and no saga has completed that order."},
+			Doc: "How many units were sold beyond the available stock, summed over all keys at the end of the run. Each operation that succeeded counts " +
+				"as one sale. A sale is excluded if a compensation for its order reached the ledger, unless a saga completed that order anyway."},
 		judge.LostMeasure("writes", "An operation that took or gave back a unit is lost if it is not in the log at the end of the run. The other measures still count it, because money that was charged stays charged."),
 		{Name: "held", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: held,
 			Clause: "orders held VALUE units at SYSTEM in the end", Label: "units held at SYSTEM",
 			Title: "units held", Example: "held(pay)",
-			Doc: "How many units all orders hold at the end of the run: charges less refunds."},
+			Doc: "How many units all orders hold at the end of the run, for example charges minus refunds."},
 		{Name: "excess-undos", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: excessUndos,
-			Clause: "undos at SYSTEM gave back VALUE units that no order had taken", Label: "units that SYSTEM gave back in excess",
+			Clause: "compensations at SYSTEM gave back VALUE units that no order had taken", Label: "units that SYSTEM gave back in excess",
 			Title: "units given back in excess", Example: "excess-undos(pay)",
-			Doc: "By how many units orders got more back than they took, at the end of the run: refunds without a charge, and second refunds."},
+			Doc: "How many more units orders got back than they took, at the end of the run. Examples are refunds without a charge, and duplicate refunds."},
 	}
 }
 
@@ -49,7 +52,7 @@ func booksOf(o *experiments.Observation, args experiments.Arguments) shared.Book
 
 func hasStock(s *experiments.Scenario, args experiments.Arguments) error {
 	if s.System(args["system"]).Options.(*options).Stock == nil {
-		return fmt.Errorf("%s has no limit, so it cannot oversell: give it one, as in stock: 100", args["system"])
+		return fmt.Errorf("ledger %q has unlimited stock, so it cannot oversell: set a limit, as in stock: 100", args["system"])
 	}
 	return nil
 }

@@ -23,27 +23,31 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	var all []string
 	tooLow := o.threshold != nil && *o.threshold > 0 && *o.threshold <= o.Needed
 	if tooLow && o.Needed < o.Pieces {
-		all = append(all, fmt.Sprintf("a file with fewer than %d pieces cannot be read, so none is ever repaired. Raise threshold above needed, or set it to 0 if you mean that.", o.Needed))
+		all = append(all, fmt.Sprintf("no file is ever repaired, because a file with fewer than %d "+
+			"fragments cannot be read. Raise `threshold` above `needed`, or set it to 0 to disable repair.", o.Needed))
 	}
 	// A grace of 0s is no oversight.
 	if o.night != nil && o.night.share > 0 && o.Grace > 0 && o.nightOutlastsGrace() && o.settings().Repair.Below > o.Needed {
-		all = append(all, fmt.Sprintf("a sleeping device is silent for longer than the grace of %s, so its pieces stop counting, and may be rebuilt every night.", sim.FormatDuration(o.Grace)))
+		all = append(all, fmt.Sprintf("devices are offline at night for longer than the grace period of "+
+			"%s, so the broker treats their fragments as missing, and may rebuild them every night.", sim.FormatDuration(o.Grace)))
 	}
 	if o.cheats != nil && o.cheats.trick == protocol.Guess && o.audit.Every == 0 {
-		all = append(all, "cheats that guess wait for their first audit, and there are no audits. Take the trick drop.")
+		all = append(all, "with trick: guess, devices start cheating after their first audit, but audits are disabled. Set trick: drop.")
 	}
 	if lost := o.lostAtFirst(); lost >= 0.5 {
-		all = append(all, fmt.Sprintf("cheats have dropped their pieces when the run begins, so about %.0f of the first files are lost before any audit. Take more pieces, or the trick guess.", lost))
+		all = append(all, fmt.Sprintf("cheating devices have already discarded their fragments when the run begins, "+
+			"so about %.0f of the initial files are lost before any audit. Raise `pieces`, or set trick: guess.", lost))
 	}
 	if o.life != nil && dist.Deviation(o.life) == 0 && shared.Mean(o.life) < s.Window.To.Sub(sim.Start) {
 		all = append(all, fmt.Sprintf("all owners leave at the same instant, after %s. For owners who leave one by one, write life: exponential(%[1]s).", sim.FormatDuration(shared.Mean(o.life))))
 	}
 	for _, l := range s.Loads {
 		if share := shared.Beyond(&l, o.Files); l.Calls == name && l.Reads > 0 && share > 0.01 && o.Files > 0 {
-			all = append(all, fmt.Sprintf("about %.0f%% of the keys of %s have no file at first, and a read of them succeeds without any device. Set files, or fewer keys.", 100*share, l.Name))
+			all = append(all, fmt.Sprintf("about %.0f%% of the keys of workload %q have no file at the start, "+
+				"so reading them succeeds without contacting a device. Raise `files`, or use fewer keys.", 100*share, l.Name))
 		}
 		if needed := o.duration(s, &l); l.Calls == name && needed > l.Deadline {
-			all = append(all, fmt.Sprintf("an operation of %s may take %v even if nothing else happens, but its deadline is %v.", l.Name, needed.Round(time.Millisecond), l.Deadline))
+			all = append(all, fmt.Sprintf("an operation of workload %q may take %v even in an idle system, but its deadline is %v.", l.Name, needed.Round(time.Millisecond), l.Deadline))
 		}
 	}
 	for _, f := range s.Faults {
@@ -55,9 +59,9 @@ func (o *options) Advice(s *experiments.Scenario) string {
 			return slices.ContainsFunc(s.Machines(experiments.Selector{Name: name + "." + role}), func(m string) bool { return slices.Contains(meant, m) })
 		}
 		if devices := hits(device); devices && !o.real() {
-			all = append(all, fmt.Sprintf("the fault %s does nothing to devices whose pieces have no real bytes. Set fidelity: bytes.", f.Name))
+			all = append(all, fmt.Sprintf("fault %q has no effect on devices that store no real data. Set fidelity: bytes.", f.Name))
 		} else if !devices && hits(broker) {
-			all = append(all, fmt.Sprintf("the fault %s does nothing to the broker, whose database has no real bytes. Only amnesia destroys it.", f.Name))
+			all = append(all, fmt.Sprintf("fault %q has no effect on the broker, whose database is not stored as real data. Only the fault `amnesia` destroys it.", f.Name))
 		}
 	}
 	return strings.Join(all[:min(3, len(all))], " Also, ")

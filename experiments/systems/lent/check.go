@@ -62,27 +62,27 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	}
 	switch brokers, p := (&experiments.Placement{Replicas: o.broker}).Machines(), o.settings(); {
 	case brokers != 1:
-		return "broker", fmt.Errorf("%s: there is exactly one", words.Count(brokers, "broker"))
+		return "broker", fmt.Errorf("%s: there must be exactly one", words.Count(brokers, "broker"))
 	case o.Needed > o.Pieces:
-		return "needed", fmt.Errorf("a file cannot need %d of %s: set pieces", o.Needed, words.Count(o.Pieces, "piece"))
+		return "needed", fmt.Errorf("a read cannot require %d of %s: raise `pieces`", o.Needed, words.Count(o.Pieces, "fragment"))
 	case o.Pieces > o.Machines():
-		return "pieces", fmt.Errorf("%d pieces of a file need %[1]d devices, not %d: set pieces, or add machines", o.Pieces, o.Machines())
+		return "pieces", fmt.Errorf("%d fragments per file need %[1]d devices, not %d: lower `pieces`, or add machines", o.Pieces, o.Machines())
 	case o.Pieces > o.holders():
-		return "household", fmt.Errorf("%d pieces of a file need %[1]d owners, but %d devices in households of %d have %d", o.Pieces, o.Machines(), o.Household, o.holders())
+		return "household", fmt.Errorf("%d fragments per file need %[1]d owners, but %d devices in households of %d have only %d", o.Pieces, o.Machines(), o.Household, o.holders())
 	case p.Repair.Below > o.Pieces:
-		return "threshold", fmt.Errorf("a whole file has %s, so it would always be below %d", words.Count(o.Pieces, "piece"), p.Repair.Below)
+		return "threshold", fmt.Errorf("a complete file has %s, so it would always be below a threshold of %d", words.Count(o.Pieces, "fragment"), p.Repair.Below)
 	case p.Write < o.Needed || p.Write > o.Pieces:
-		return "write", fmt.Errorf("a write needs from %d to %d pieces, not %d", o.Needed, o.Pieces, p.Write)
+		return "write", fmt.Errorf("a write must require from %d to %d fragments, not %d", o.Needed, o.Pieces, p.Write)
 	case o.FileSize < 1 || o.FileSize > sizeMax:
-		return "size", errors.New("a file has from 1 B to 1 TiB")
+		return "size", errors.New("the file size must be from 1 B to 1 TiB")
 	case o.line < 1:
-		return "line", errors.New("a line must move more than 0 bytes a second")
+		return "line", errors.New("a device's bandwidth must be above 0 B/s")
 	case o.Files*o.Pieces > piecesMax:
-		return "files", fmt.Errorf("%s pieces are too many for a run: at most %s. Take fewer and larger files", words.Grouped(o.Files*o.Pieces), words.Grouped(piecesMax))
+		return "files", fmt.Errorf("%s fragments are too many to simulate: at most %s. Use fewer, larger files", words.Grouped(o.Files*o.Pieces), words.Grouped(piecesMax))
 	case o.real() && o.Files*o.Pieces > realMax:
-		return "fidelity", fmt.Errorf("%s pieces are too many for real bytes: at most %s", words.Grouped(o.Files*o.Pieces), words.Grouped(realMax))
+		return "fidelity", fmt.Errorf("%s fragments are too many to simulate with real data: at most %s", words.Grouped(o.Files*o.Pieces), words.Grouped(realMax))
 	case o.life != nil && shared.Mean(o.life) < time.Millisecond:
-		return "life", errors.New("an owner stays for at least 1ms on average; for owners who never leave, leave life out")
+		return "life", errors.New("owners must stay for at least 1ms on average; for owners who never leave, omit `life`")
 	case o.night != nil && shared.Mean(o.night.length) >= o.night.every:
 		return "night", fmt.Errorf("a night must be shorter than a day of %s", sim.FormatDuration(o.night.every))
 	}
@@ -106,7 +106,7 @@ func (o *options) Weigh(s *experiments.Scenario, _ *experiments.Placed) (string,
 	}
 	for _, t := range timers {
 		if events := float64(t.events) * float64(length/max(1, t.period)); t.period > 0 && events > experiments.EventsMax {
-			return t.key, fmt.Errorf("%s of %s takes about %.2g steps in %s, and a run has at most %.2g: make it longer, or the run shorter",
+			return t.key, fmt.Errorf("%s of %s needs about %.2g simulation events in %s, but a run is limited to %.2g: raise this value, or shorten the run",
 				t.key, sim.FormatDuration(t.period), events, sim.FormatDuration(length), float64(experiments.EventsMax))
 		}
 	}

@@ -13,19 +13,23 @@ import (
 var files embed.FS
 
 var (
-	departure = &nodes.Event{Name: "departure", Unit: "departed devices", Doc: "an owner has left for good with all devices, and newcomers take their places"}
-	loss      = &nodes.Event{Name: "loss", Unit: "lost files", Fatal: true,
-		Doc: "a file was lost, because too few good pieces are left on any device, or the broker's database is gone; the broker may not know"}
+	departure = &nodes.Event{Name: "departure", Unit: "departed devices",
+		Doc: "an owner left the storage network permanently; new, empty devices replace all of that owner's devices"}
+	loss = &nodes.Event{Name: "loss", Unit: "lost files", Fatal: true,
+		Doc: "a file was lost, because too few intact fragments remain or the broker's database was destroyed; the broker may not know of the loss"}
 )
 
 // Kind is storage on devices that strangers lend.
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "lent",
-		Doc: "Paid storage on the spare disks of strangers, after Storj and Tahoe-LAFS. Each key is a file, which a load reads, replaces or deletes as a whole. " +
-			"Files are erasure-coded, and each piece is with another owner. Devices sleep at night, leave for good, and may cheat. " +
-			"One broker lists the pieces, audits the devices, repairs files and pays. Selectors know the roles device and broker, as in pool.device3 and pool.broker. " +
-			"A device that loses its disk comes back as a newcomer. A run begins with all pieces of the first files handed out, also to cheats, and needs no load.",
+		Doc: "A decentralised storage network that pays people for their spare disk space, modelled on Storj and Tahoe-LAFS. " +
+			"Each file is erasure-coded into fragments (`pieces`), which are stored on devices of different owners. " +
+			"Devices may go offline at night, leave permanently, or cheat by discarding data. A central broker tracks the fragments, audits " +
+			"the devices, repairs files and pays the owners. Use it to study durability, repair traffic and cost under churn.\n\n" +
+			"Each key of a workload is a file, which is read, replaced or deleted as a whole. A workload is optional. A " +
+			"run begins with all fragments of the initial files distributed, including to cheating devices.\n\n" +
+			"Faults can target the roles `device` and `broker`, as in `pool.device3` and `pool.broker`. A device that loses its disk rejoins as a new device.",
 		Differences: differences(),
 		Exceptions:  exceptions(),
 		Verbs:       protocol.Verbs,
@@ -40,7 +44,7 @@ func Kind() *experiments.System {
 
 func exceptions() []experiments.Exception {
 	const broker = "There is one broker, and nothing can be read or written while its site is down."
-	const money = "Prices change the measures price and earnings. No device acts on them, so they change nothing that happens in a run."
+	const money = "Prices affect only the measures `price` and `earnings`. No device reacts to prices, so they do not change the simulation."
 	return []experiments.Exception{
 		{Law: experiments.Effect, Case: "prices.storage", Reason: money},
 		{Law: experiments.Effect, Case: "prices.repair", Reason: money},
@@ -55,25 +59,36 @@ func differences() []experiments.Difference {
 		{
 			Product: "Storj", ID: "single-broker", Direction: "pessimistic",
 			When: "hit(crash|kill|pause|amnesia:broker) > 0",
-			Text: "Its satellite is many machines and a replicated database. Here the broker is one machine, whose card carries all repairs. Its database survives all but amnesia, and does not rot.",
+			Text: "Storj's satellite consists of many machines and a replicated database. In the model the broker is one machine, whose " +
+				"network card carries all repair traffic. The broker's database survives every fault except `amnesia`, and has no bit rot.",
 		},
 	}
 	for _, text := range []string{
-		"It cuts files into segments, each with its own pieces, and encrypts them. Here a file is one segment, and all files have one size.",
-		"It repairs when the healthy pieces are at its threshold or below. Here a file is repaired below threshold, so Storj's 35 is threshold: 36.",
-		"It audits one stripe of a segment on all its nodes, and the code shows who is wrong, so a node with more data has more audits. Here each device has as many, by audit.every, and one piece is checked against its hash. An audit takes no bandwidth.",
-		"A node that takes an audit and does not answer is asked again for the same piece, and fails after some tries. Here silence is never a failure, and no cheat makes use of that.",
-		"Whether the reads of a repair count as audits is a setting, which is off in its source. Here they always do, unless there are no audits.",
-		"It suspends a node that is online in less than 60 % of its audits, and gives a new node little data until it is vetted. Here every device that is present gets pieces alike.",
-		"It pays for downloads of clients too, holds back a part of the pay of the first months, and lets a node hand over its pieces before it leaves. None of that is modelled, and no owner reacts to a price.",
-		"Its nodes offer a limited space, and their lines are slower up than down. Here space has no limit, and reads and writes share the speed in line.",
+		"Storj splits files into encrypted segments, and erasure-codes each segment separately. In the model a file is one segment, and all files have the same size.",
+		"Storj repairs a segment when its number of healthy fragments is at or below the repair threshold. " +
+			"The model repairs only below `threshold`, so Storj's 35 corresponds to `threshold: 36`.",
+		"Storj audits one stripe of a segment on all nodes that store it, and uses the erasure code to identify wrong " +
+			"responses. A node with more data is therefore audited more often. In the model every device is audited equally often " +
+			"(`audit.every`), by checking one fragment against its hash. Audits use no bandwidth.",
+		"In Storj, a node that accepts an audit but does not respond is audited again for the same fragment, and fails after " +
+			"several attempts. In the model a missing response never fails an audit, and cheating devices do not exploit that.",
+		"Storj has a setting, off in its source code, that counts repair reads as audits. In the model they always count, unless audits are disabled.",
+		"Storj suspends a node that is online for less than 60% of its audits, and gives a new node little " +
+			"data until it is vetted. In the model all online devices are equally eligible for fragments.",
+		"Storj also pays for client downloads, withholds part of a node's pay in its first months, and lets a node hand " +
+			"over its fragments before it leaves. None of that is modelled, and owners do not react to prices.",
+		"Storj nodes offer limited space, and usually upload more slowly than they download. In the " +
+			"model space is unlimited, and reads and writes share the bandwidth set in `line`.",
 	} {
 		all = append(all, experiments.Difference{Product: "Storj", Text: text})
 	}
 	for _, text := range []string{
-		"It has no broker, no audits and no pay. Its clients find shares by asking the servers, and a file is repaired only when a client checks it. The nearest is audit: 0s with repair.every, but the broker remains a single point of failure.",
-		"It puts several shares on one server if there are too few, as long as shares.happy servers have different ones. Here a device never has two pieces of a file, so there must be as many devices as pieces. shares.happy is write.",
-		"Its servers may delete shares whose lease was not renewed. Here a piece stays until the broker has it deleted.",
+		"Tahoe-LAFS has no broker, audits or payments. Its clients locate fragments (shares) by querying the servers, and a file is repaired only when a " +
+			"client checks it. The closest setting is `audit: 0s` with `repair.every`, but the model's broker remains a single point of failure.",
+		"If there are too few servers, Tahoe-LAFS puts several fragments (shares) on one server, provided that " +
+			"at least shares.happy servers hold distinct ones. In the model a device never holds two fragments of a file, " +
+			"so there must be at least `pieces` devices. shares.happy corresponds to `write`.",
+		"Tahoe-LAFS servers may delete fragments (shares) whose lease was not renewed. In the model a fragment stays until the broker orders its deletion.",
 	} {
 		all = append(all, experiments.Difference{Product: "Tahoe-LAFS", Text: text})
 	}

@@ -80,27 +80,32 @@ func ofFiles() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "readable", Unit: experiments.Share, Clause: "on average, VALUE of the files of SYSTEM were readable WHEN", Label: "readable files of SYSTEM WHEN",
 			Title: "readable files",
-			Doc:   "The share of the files that have enough good pieces on devices that are running, while the broker is, over time. Lost files count as not readable, and a dead or stuck disk serves no pieces. It does not see the network: for partitions and deadlines, add a load."},
+			Doc: "The share of files that are readable, averaged over time. A file is readable if the broker is up and enough " +
+				"intact fragments are on running devices. Lost files count as unreadable, and a failed or stuck disk serves no fragments. " +
+				"This measure ignores the network: to see the effect of partitions and deadlines, add a workload."},
 			func(p *period) (float64, float64) { return p.area(p.Readable), p.area(p.Stored) }),
 		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "files", Whole: true, Example: "lost(pool)",
 			Clause: "the system SYSTEM lost VALUE files", Label: "files that SYSTEM lost",
 			Title: "files lost",
-			Doc:   "Files of which too few good pieces are left at the end of the run, whether or not the broker knows, and those that were lost before they were replaced. A device that sleeps or has crashed still has its pieces. A piece that the broker no longer lists is not good.",
+			Doc: "How many files were permanently lost. A file is lost if too few intact fragments remain at the end of " +
+				"the run, whether or not the broker knows. A lost file still counts if it was overwritten later. An offline or crashed " +
+				"device keeps its fragments. A fragment that the broker no longer tracks is treated as gone.",
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				a := accountOf(o, args)
 				return experiments.Quantity{Unit: experiments.Count, Num: a.Lost.Last() + a.Doomed}
 			}},
 		ratio(experiments.Measure{Name: "loss-rate", Unit: experiments.PerOperation, Counts: "a month", Clause: "a file of SYSTEM was lost at a rate of VALUE a month WHEN", Label: "losses of SYSTEM per file and month WHEN",
 			Title: "losses per file and month",
-			Doc:   "Lost files, divided by the months for which files were kept. A rate of 0 says only that these runs had no loss: P(loss) bounds the chance."},
+			Doc:   "File losses per file-month of storage. A rate of 0 means only that none of these runs lost a file: P(loss) gives an upper bound on the probability."},
 			func(p *period) (float64, float64) { return p.monthly(p.Lost), p.area(p.Kept) }),
-		ratio(experiments.Measure{Name: "pieces", Unit: experiments.PerOperation, Counts: "pieces", Clause: "on average, VALUE pieces of a file of SYSTEM counted WHEN", Label: "pieces of a file of SYSTEM that count WHEN",
-			Title: "pieces of a file that count",
-			Doc:   "The mean number of pieces that the broker counts and pays for, of each file that is not lost. Some may be on devices that have left, or with cheats."},
+		ratio(experiments.Measure{Name: "pieces", Unit: experiments.PerOperation, Counts: "pieces", Clause: "on average, the broker of SYSTEM considered VALUE fragments per file healthy WHEN", Label: "fragments per file that SYSTEM considers healthy WHEN",
+			Title: "healthy fragments per file",
+			Doc: "The mean number of erasure-coded fragments per file that the broker considers healthy, and pays for. Lost files " +
+				"are excluded. The broker can be wrong: some of these fragments may be on devices that have left or that cheat."},
 			func(p *period) (float64, float64) { return p.area(p.Paid) - p.area(p.Futile), p.area(p.Kept) }),
-		ratio(experiments.Measure{Name: "repair-traffic", Unit: experiments.PerOperation, Counts: "times a month", Clause: "the repairs of SYSTEM moved VALUE times its data a month WHEN", Label: "repair traffic of SYSTEM WHEN, times its data a month",
+		ratio(experiments.Measure{Name: "repair-traffic", Unit: experiments.PerOperation, Counts: "times a month", Clause: "the monthly repair traffic of SYSTEM was VALUE times its stored data WHEN", Label: "monthly repair traffic of SYSTEM WHEN, as a multiple of its data",
 			Title: "monthly repair traffic per stored byte",
-			Doc:   "The bytes that repairs read and write in a month of 30 days, for each byte of the files that are not lost. A piece counts when all of it has arrived."},
+			Doc:   "The bytes that repairs read and write per 30-day month, divided by the total size of the files that are not lost. A fragment counts once it is fully transferred."},
 			func(p *period) (float64, float64) {
 				return p.piece * (p.monthly(p.Read) + p.monthly(p.Written)), p.area(p.Kept)
 			}),
@@ -111,17 +116,20 @@ func ofMoney() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "price", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte in SYSTEM cost VALUE a month WHEN", Label: "price of a terabyte in SYSTEM for a month WHEN",
 			Title: "monthly price per terabyte",
-			Doc:   "What a client pays for a terabyte and a month, so that the broker covers its costs and its margin. The costs are the pay for all pieces that count, and for what repairs read. Nobody is charged for a lost file."},
+			Doc: "The price per terabyte-month that clients must pay to cover the broker's costs and margin. The costs are what the broker pays " +
+				"device owners, for storing the fragments that it considers healthy and for repair reads. Clients are not charged for lost files."},
 			func(p *period) (float64, float64) { return p.piece * p.costs() * (1 + p.prices.margin), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "earnings", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte lent to SYSTEM earned VALUE a month WHEN", Label: "earnings of a terabyte lent to SYSTEM for a month WHEN",
 			Title: "monthly earnings per terabyte lent",
-			Doc:   "What lenders get in a month, for storage and for what repairs read, for each terabyte of good pieces that they hold. It falls if their pieces stop counting at night. What cheats get for pieces that they do not have is left out: see \"cheated\"."},
+			Doc: "What device owners earn per month, for storage and repair reads, per terabyte of intact " +
+				"fragments that they hold. Earnings fall if devices are offline at night for longer than `grace`. Payments to " +
+				"cheating devices for fragments that they do not hold are excluded: see `cheated`."},
 			func(p *period) (float64, float64) {
 				return p.costs() - float64(p.prices.storage*p.area(p.Cheated)), p.area(p.Good)
 			}),
-		ratio(experiments.Measure{Name: "cheated", Unit: experiments.Share, Clause: "cheats got VALUE of what SYSTEM paid for storage WHEN", Label: "pay of SYSTEM for pieces that cheats do not have WHEN",
-			Title: "share of pay that goes to cheats",
-			Doc:   "The share of the pay for storage that goes to cheats, for pieces that they do not have."},
+		ratio(experiments.Measure{Name: "cheated", Unit: experiments.Share, Clause: "cheating devices received VALUE of what SYSTEM paid for storage WHEN", Label: "storage payments of SYSTEM lost to cheating WHEN",
+			Title: "share of payments lost to cheating",
+			Doc:   "The share of the broker's storage payments that goes to cheating devices, for fragments that they do not hold."},
 			func(p *period) (float64, float64) { return p.area(p.Cheated), p.area(p.Paid) }),
 	}
 }
@@ -129,11 +137,11 @@ func ofMoney() []*experiments.Measure {
 func rules() []*experiments.Measure {
 	return []*experiments.Measure{{
 		Name: "intact", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Example: "intact(pool)",
-		Doc: "No read returned other bytes than were written. A run in which no client has read a file is not judged.",
+		Doc: "Checks that every read returned the data that was written. A run in which no client read a file is not evaluated.",
 		Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 			a := accountOf(o, args)
 			if a.WrongReads > 0 {
-				return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: "clients got other bytes than were written, in " + words.Count(a.WrongReads, "read")}
+				return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: "clients read data that differs from what was written, in " + words.Count(a.WrongReads, "read")}
 			}
 			if a.Reads == 0 {
 				return experiments.Quantity{Unit: experiments.Judgement, Missing: true}

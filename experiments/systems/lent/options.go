@@ -47,34 +47,56 @@ const (
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
-		{Name: "machines", Synonyms: []param.Synonym{{Name: "devices"}}, Value: param.Places(&o.Replicas), Doc: "devices, by site or zone; default: all machines of all sites"},
-		{Name: "broker", Value: param.Places(&o.broker), Doc: "where the broker is, as in {B: 1}; it is a further machine. By default it is at the first site"},
-		{Name: "files", Value: param.Int(&o.Files, 0, piecesMax), Default: "100", Doc: "files that exist when the run begins; they have the keys from 0 on"},
+		{Name: "machines", Synonyms: []param.Synonym{{Name: "devices"}}, Value: param.Places(&o.Replicas), Doc: "storage devices, by site or zone; default: all machines of all sites"},
+		{Name: "broker", Value: param.Places(&o.broker), Doc: "where the broker runs, as in `{B: 1}`, on a machine in addition to the devices. By default it is at the first site"},
+		{Name: "files", Value: param.Int(&o.Files, 0, piecesMax), Default: "100",
+			Doc: "number of files that exist when the run begins; workloads address them as keys 0, 1, 2 and so on"},
 		{Name: "size", Value: param.Size(&o.FileSize), Default: "1MiB", Doc: "size of each file"},
-		{Name: "needed", Value: param.Int(&o.Needed, 1, codeMax), Default: "2", Doc: "pieces that suffice to read a file; with 1, the pieces are copies. Storj needs 29 of 80, and Tahoe-LAFS 3 of 10"},
-		{Name: "pieces", Value: param.Int(&o.Pieces, 1, codeMax), Default: "3", Doc: "pieces of a whole file"},
+		{Name: "needed", Value: param.Int(&o.Needed, 1, codeMax), Default: "2",
+			Doc: "how many fragments are needed to read a file (k in a k-of-n erasure code). With 1, " +
+				"each fragment is a full replica. Storj needs 29 of 80, and Tahoe-LAFS 3 of 10"},
+		{Name: "pieces", Value: param.Int(&o.Pieces, 1, codeMax), Default: "3", Doc: "how many fragments each file is encoded into (n in a k-of-n erasure code)"},
 		{Name: "threshold", Value: param.Maybe(&o.threshold, func(n *int64) param.Value { return param.Int(n, 0, codeMax) }),
-			Doc: "a file is repaired when fewer pieces than this count; 0: never. By default, as soon as one is missing"},
-		{Name: "write", Value: param.Int(&o.Write, 1, codeMax), Doc: "pieces that must be stored for a write to succeed; by default as many as threshold, and at least as needed"},
-		{Name: "line", Value: param.Bandwidth(&o.line), Default: "12.5MB/s", Doc: "speed of the line of a device, which all its reads and writes share; the fault slow-disk slows it. The broker has the speed of links.card"},
-		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "10s", Doc: "how long a client or the broker waits for a silent machine"},
+			Doc: "the broker repairs a file that has fewer healthy fragments than this; 0: never repair. By default, it repairs as soon as one fragment is missing"},
+		{Name: "write", Value: param.Int(&o.Write, 1, codeMax),
+			Doc: "how many fragments of a file must be stored for a write to succeed; by default the larger of `threshold` and `needed`"},
+		{Name: "line", Value: param.Bandwidth(&o.line), Default: "12.5MB/s",
+			Doc: "bandwidth of a device's internet connection, shared by all its reads and writes. The " +
+				"fault `slow-disk` reduces it. The broker's bandwidth is set by `links.card`"},
+		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "10s", Doc: "how long a client or the broker waits for an unresponsive machine"},
 		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters", automatic, realBytes, counters), Default: "auto",
-			Doc: "bytes: each piece has up to 512 real bytes on a virtual disk, with a real code and hash. counters: a number stands for them, so cheats are found alike, but faults that damage bytes do nothing. auto: bytes for up to 3,000 pieces"},
+			Doc: "how much detail is simulated. `bytes`: each fragment holds up to 512 bytes of real data on a simulated disk, " +
+				"with real erasure coding and hashes. `counters`: fragments hold no data; audits still detect cheating, but faults that " +
+				"corrupt data have no effect. `auto`: `bytes` for up to 3,000 fragments, otherwise `counters`"},
 
 		{Name: "night", Value: param.MaybeGroup(&o.night, "length"), Doc: "devices are switched off every night; default: they are always on"},
-		{Name: "life", Value: param.Times(&o.life), Doc: "how long an owner stays, such as exponential(180d). Then newcomers with empty disks take the places. All first owners begin with the run; default: nobody leaves"},
+		{Name: "life", Value: param.Times(&o.life),
+			Doc: "how long a device owner stays in the network, such as exponential(180d). When an owner leaves, new devices with empty disks " +
+				"replace that owner's devices. For the initial owners, the time counts from the start of the run; default: nobody leaves"},
 		{Name: "goodbye", Value: param.Bool(&o.goodbye), Default: "false", Idle: param.Unless(func() bool { return o.night != nil || o.life != nil }, "no device is switched off by its owner: set night or life"),
-			Doc: "a device tells the broker when its owner switches it off, but not whether it will be back; false: the broker notices when a check-in is missed. A fault never says goodbye"},
-		{Name: "household", Value: param.Int(&o.Household, 1, param.MachinesMax), Default: "1", Doc: "devices of each owner, in the order of their numbers; they have one time zone, and leave together"},
+			Doc: "a device notifies the broker when its owner switches it off, without saying whether it will return; `false`: the " +
+				"broker finds out when the device misses a check-in. A device stopped by a fault never notifies the broker"},
+		{Name: "household", Value: param.Int(&o.Household, 1, param.MachinesMax), Default: "1",
+			Doc: "number of devices per owner. Consecutively numbered devices belong to the same owner, share a time zone, and leave together"},
 		{Name: "one-per-owner", Value: param.Bool(&o.byOwner), Default: "true", Idle: param.Unless(func() bool { return o.Household > 1 }, "each owner has one device: set household"),
-			Doc: "an owner gets at most one piece of a file, as a /24 subnet does in Storj; false: each device may get one"},
-		{Name: "cheats", Value: param.MaybeGroup(&o.cheats, "share"), Doc: "devices that take pieces and pay, and do not keep the pieces; default: all are honest"},
+			Doc: "place at most one fragment of a file with each owner, as Storj does for each /24 subnet; `false`: each of an owner's devices may hold a fragment"},
+		{Name: "cheats", Value: param.MaybeGroup(&o.cheats, "share"),
+			Doc: "makes some devices cheat: they accept fragments and are paid for them, but do not store them; default: all devices are honest"},
 
-		{Name: "check-in", Value: param.Duration(&o.CheckIn, time.Millisecond, 10*year), Default: "1h", Doc: "time between two reports of a device to the broker. One that is late by a tenth of this and timeout is absent, and gets no audits and no pieces"},
-		{Name: "grace", Value: param.Duration(&o.Grace, 0, 10*year), Default: "4h", Doc: "for how long after its last message the pieces of an absent device still count, and are paid for; 0s: they stop counting as soon as the broker knows of the absence"},
-		{Name: "repair", Value: param.Group(&o.repair, "delay"), Default: "0s", Doc: "when the broker repairs a file that is below threshold. It reads as many pieces as are needed, and writes all that do not count"},
-		{Name: "audit", Value: param.Group(&o.audit, "every"), Default: "4h", Doc: "the broker asks each device for random pieces, and disqualifies one that fails too often. A newcomer takes its place. What a repair reads counts as an audit too"},
-		{Name: "prices", Value: param.Group(&o.prices, "storage"), Default: "1.5", Doc: "what the broker pays and adds, in any currency. A month has 30 days. The defaults are examples"},
+		{Name: "check-in", Value: param.Duration(&o.CheckIn, time.Millisecond, 10*year), Default: "1h",
+			Doc: "time between a device's heartbeats to the broker. After 1.1 × `check-in` + `timeout` without a " +
+				"message, the broker considers the device offline, and sends it no audits or new fragments"},
+		{Name: "grace", Value: param.Duration(&o.Grace, 0, 10*year), Default: "4h",
+			Doc: "grace period for an offline device: for this long after its last message, the broker still considers its fragments " +
+				"healthy and pays for them; 0s: they count as missing as soon as the broker knows that the device is offline"},
+		{Name: "repair", Value: param.Group(&o.repair, "delay"), Default: "0s",
+			Doc: "when the broker repairs a file that has fewer than `threshold` healthy " +
+				"fragments. A repair reads `needed` fragments, and recreates all that are missing"},
+		{Name: "audit", Value: param.Group(&o.audit, "every"), Default: "4h",
+			Doc: "the broker audits each device by requesting random fragments, and disqualifies a device " +
+				"that fails too often. A new device replaces it. Repair reads also count as audits"},
+		{Name: "prices", Value: param.Group(&o.prices, "storage"), Default: "1.5",
+			Doc: "what the broker pays device owners, in any currency, and its margin. A month has 30 days. The defaults are only examples"},
 	}
 }
 
@@ -87,10 +109,15 @@ type night struct {
 
 func (n *night) Params() []param.Param {
 	return []param.Param{
-		{Name: "length", Value: param.Times(&n.length), Needed: true, Doc: "how long a device is off, such as 8h or uniform(6h, 10h); it is drawn for each night"},
-		{Name: "every", Value: param.Duration(&n.every, time.Millisecond, year), Default: "1d", Doc: "the length of a day. In the first zone, bedtime is half a day after the run begins. Each device misses it by up to a 24th of a day, either way"},
-		{Name: "zones", Value: param.Int(&n.zones, 1, 1000), Default: "24", Doc: "time zones, evenly around the world; owners are spread over them, whatever their sites, and far apart if they are few. With 1, all sleep together"},
-		{Name: "share", Value: param.Share(&n.share), Default: "100%", Doc: "share of the owners who switch off; the devices of the others are always on"},
+		{Name: "length", Value: param.Times(&n.length), Needed: true,
+			Doc: "how long a device is offline each night, such as 8h or uniform(6h, 10h); it is sampled again for each night"},
+		{Name: "every", Value: param.Duration(&n.every, time.Millisecond, year), Default: "1d",
+			Doc: "the length of a day. In the first time zone, night begins half a day after the " +
+				"start of the run. Each device switches off up to 1/24 of a day earlier or later"},
+		{Name: "zones", Value: param.Int(&n.zones, 1, 1000), Default: "24",
+			Doc: "number of time zones, evenly spaced around the world. Owners are spread over them regardless of their sites; if " +
+				"there are few owners, their time zones are far apart. With 1, night falls at the same time for all devices"},
+		{Name: "share", Value: param.Share(&n.share), Default: "100%", Doc: "share of the owners who switch their devices off at night; the other devices are always on"},
 	}
 }
 
@@ -101,10 +128,11 @@ type cheats struct {
 
 func (c *cheats) Params() []param.Param {
 	return []param.Param{
-		{Name: "share", Value: param.Share(&c.share), Needed: true, Doc: "the chance that a device, or a newcomer, is a cheat"},
-		{Name: "loses", Value: param.Share(&c.loses), Default: "100%", Doc: "share of its pieces that a cheat does not keep"},
+		{Name: "share", Value: param.Share(&c.share), Needed: true, Doc: "the probability that a device cheats, including devices that join later"},
+		{Name: "loses", Value: param.Share(&c.loses), Default: "100%", Doc: "share of its fragments that a cheating device does not store"},
 		{Name: "trick", Value: param.Choice(&c.trick, "drop garble guess", protocol.Drop, protocol.Garble, protocol.Guess), Default: "drop",
-			Doc: "drop: it throws them away; garble: it returns other bytes; guess: it keeps all until its first audit, and bets that later audits ask for the same piece"},
+			Doc: "how a device cheats. `drop`: it discards fragments; `garble`: it returns wrong data; `guess`: it keeps all " +
+				"fragments until its first audit, then discards others in the hope that later audits request the same fragment"},
 	}
 }
 
@@ -112,9 +140,14 @@ type repair protocol.Repair
 
 func (r *repair) Params() []param.Param {
 	return []param.Param{
-		{Name: "delay", Value: param.Times(&r.Delay), Default: "0s", Doc: "time from the check until the repair begins, such as exponential(12h); a file that has recovered by then is left alone"},
-		{Name: "every", Value: param.Duration(&r.Every, 0, 10*year), Default: "0s", Doc: "all files are checked only this often, first this long after the run begins; 0s: a file is checked whenever its pieces change"},
-		{Name: "parallel", Value: param.Int(&r.Parallel, 1, 1000), Default: "16", Doc: "repairs at a time; of the files that wait, those with the fewest pieces come first"},
+		{Name: "delay", Value: param.Times(&r.Delay), Default: "0s",
+			Doc: "time from finding that a file needs repair until the repair begins, such as " +
+				"exponential(12h). The repair is skipped if enough fragments have come back online by then"},
+		{Name: "every", Value: param.Duration(&r.Every, 0, 10*year), Default: "0s",
+			Doc: "how often the broker checks all files for missing fragments; the first check is this long " +
+				"after the start of the run. With 0s, a file is checked whenever its fragments change"},
+		{Name: "parallel", Value: param.Int(&r.Parallel, 1, 1000), Default: "16",
+			Doc: "maximum number of concurrent repairs; queued files with the fewest fragments are repaired first"},
 	}
 }
 
@@ -125,12 +158,16 @@ type audit struct {
 }
 
 func (a *audit) Params() []param.Param {
-	held := param.Unless(func() bool { return a.Every > 0 && (a.fails == nil || a.fails()) }, "no audit can fail: that takes audits, and cheats or a fault that damages bytes")
+	held := param.Unless(func() bool { return a.Every > 0 && (a.fails == nil || a.fails()) }, "no audit can fail: that needs "+
+		"audits to be enabled, and either `cheats` or a fault that corrupts data")
 	return []param.Param{
-		{Name: "every", Value: param.Duration(&a.Every, 0, 10*year), Default: "4h", Doc: "time between two audits of a device; 0s: there are none"},
-		{Name: "memory", Value: param.Int(&a.Memory, 1, 100_000), Default: "1000", Idle: held, Doc: "the score of a device is the share of its audits that it has passed, as a moving average over about so many. It begins at 100%. Storj's forgetting factor of 0.999 is 1000"},
-		{Name: "score", Value: param.Share(&a.score), Default: "96%", Idle: held, Doc: "a device whose score is lower is disqualified; 0%: none ever is"},
-		{Name: "strike", Value: param.Bool(&a.Strike), Default: "true", Idle: held, Doc: "a piece that fails an audit stops counting, and is not audited again; false: only the score suffers"},
+		{Name: "every", Value: param.Duration(&a.Every, 0, 10*year), Default: "4h", Doc: "time between audits of a device; 0s disables audits"},
+		{Name: "memory", Value: param.Int(&a.Memory, 1, 100_000), Default: "1000", Idle: held,
+			Doc: "roughly how many recent audits determine a device's score. The score is a moving average of the share " +
+				"of audits passed, and starts at 100%. Storj's forgetting factor of 0.999 corresponds to 1000"},
+		{Name: "score", Value: param.Share(&a.score), Default: "96%", Idle: held, Doc: "a device is disqualified when its audit score falls below this value; 0%: never disqualify"},
+		{Name: "strike", Value: param.Bool(&a.Strike), Default: "true", Idle: held,
+			Doc: "a fragment that fails an audit counts as missing, and is not audited again; `false`: a failed audit only lowers the device's score"},
 	}
 }
 
@@ -138,9 +175,10 @@ type prices struct{ storage, repair, margin float64 }
 
 func (p *prices) Params() []param.Param {
 	return []param.Param{
-		{Name: "storage", Value: param.Number(&p.storage, 0, priceMax), Default: "1.5", Doc: "pay for a terabyte of pieces that count for a month"},
-		{Name: "repair", Value: param.Number(&p.repair, 0, priceMax), Default: "2", Doc: "pay for a terabyte that a repair reads from a device; what it writes is free"},
-		{Name: "margin", Value: param.Share(&p.margin), Default: "20%", Doc: "what the broker adds to its costs"},
+		{Name: "storage", Value: param.Number(&p.storage, 0, priceMax), Default: "1.5", Doc: "what the broker pays owners per terabyte-month of fragments that it considers healthy"},
+		{Name: "repair", Value: param.Number(&p.repair, 0, priceMax), Default: "2",
+			Doc: "what the broker pays per terabyte that a repair reads from a device; repair writes are free"},
+		{Name: "margin", Value: param.Share(&p.margin), Default: "20%", Doc: "the markup that the broker adds to its costs to set the price for clients"},
 	}
 }
 
@@ -159,11 +197,11 @@ func (o *options) Roles() []experiments.Role {
 func (o *options) Restless() string {
 	switch {
 	case o.night != nil:
-		return "its devices sleep at night"
+		return "its devices go offline at night"
 	case o.life != nil:
-		return "its owners come and go"
+		return "its device owners join and leave"
 	case o.cheats != nil:
-		return "it has cheats"
+		return "some of its devices cheat"
 	}
 	return ""
 }

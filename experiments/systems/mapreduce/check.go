@@ -76,7 +76,7 @@ func (o *options) Check(s *experiments.Scenario) (key string, err error) {
 		o.master = param.Spread(1, s.Sites, s.Zones)
 	}
 	if o.reads == "" {
-		return "reads", errors.New("a mapreduce needs the key reads, with the name of a system of kind hdfs")
+		return "reads", errors.New("a mapreduce system needs the key `reads`, with the name of a system of kind hdfs")
 	}
 	if o.input, err = hdfs.Settings(s, o.reads); err != nil {
 		return "reads", err
@@ -84,19 +84,19 @@ func (o *options) Check(s *experiments.Scenario) (key string, err error) {
 	real, pairs := o.input.Text != "", float64(o.maps()*o.Reduces)
 	switch {
 	case o.Speed < 1:
-		return "speed", errors.New("a task must compute on more than 0 bytes a second")
+		return "speed", errors.New("the processing speed must be above 0 B/s")
 	case o.transfer < 1:
-		return "transfer", errors.New("a disk must move more than 0 bytes a second")
+		return "transfer", errors.New("the disk speed must be above 0 B/s")
 	case o.ProgramSize > 1<<40:
-		return "program", errors.New("a program has at most 1 TiB")
+		return "program", errors.New("the program size must be at most 1 TiB")
 	case o.Expiry < 2*o.Heartbeat:
-		return "expiry", fmt.Errorf("workers would be lost between two heartbeats: it must be at least %s", sim.FormatDuration(2*o.Heartbeat))
+		return "expiry", fmt.Errorf("workers would be declared lost between two heartbeats: `expiry` must be at least %s", sim.FormatDuration(2*o.Heartbeat))
 	case real && o.Reduces == 0:
-		return "reduces", fmt.Errorf("the job %s needs a reduce", o.job)
+		return "reduces", fmt.Errorf("the job %s needs a reduce task", o.job)
 	case real && pairs > realPairsMax || pairs > pairsMax:
-		return "reduces", fmt.Errorf("%s times %s are too many for a run: choose fewer reduces, or larger blocks", words.Count(o.maps(), "map"), words.Count(o.Reduces, "reduce"))
+		return "reduces", fmt.Errorf("%s times %s are too many to simulate: choose fewer reduces, or larger blocks", words.Count(o.maps(), "map"), words.Count(o.Reduces, "reduce"))
 	case o.Machines()*max(o.Slots, o.ReduceSlots) > slotsAllMax:
-		return "slots", fmt.Errorf("all workers together may have %s slots", words.Grouped(slotsAllMax))
+		return "slots", fmt.Errorf("all workers together may have at most %s slots", words.Grouped(slotsAllMax))
 	case float64(float64(o.input.FileSize)*max(o.shuffle, o.output)) > bytesMax:
 		return "output", errors.New("a job may shuffle and write at most 1 PiB")
 	}
@@ -108,9 +108,9 @@ func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (string,
 	jobs := max(1, s.Expected(p.Name))
 	switch o.entries = jobs * float64(o.Fanout()); {
 	case o.entries > protocol.EntriesMax:
-		return "reads", fmt.Errorf("about %s with %s streams each: a run may have %s", words.Count(dist.Saturate(jobs), "job"), words.Grouped(o.Fanout()), words.Grouped(protocol.EntriesMax))
+		return "reads", fmt.Errorf("about %s with %s data transfers each are too many to simulate: a run is limited to %s transfers", words.Count(dist.Saturate(jobs), "job"), words.Grouped(o.Fanout()), words.Grouped(protocol.EntriesMax))
 	case o.input.Files == 0 && !s.Called(p.Name):
-		return "reads", fmt.Errorf("the job has no input, because %s has no files at first", o.reads)
+		return "reads", fmt.Errorf("the job has no input, because %q has no files at the start", o.reads)
 	}
 	return "", nil
 }
@@ -124,10 +124,10 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		all = append(all, fmt.Sprintf("its job of %s needs about %v or more, but the run ends at %v. Raise measure.to, or choose larger blocks.", words.Count(o.maps(), "map"), round(least), s.Window.End()))
 	}
 	if !s.Called(name) && s.Window.From > sim.Start {
-		all = append(all, "its job begins with the run, so it is not measured. Leave out measure.from, or submit jobs with a load.")
+		all = append(all, "its job starts before the measurement window, so it is not measured. Omit measure.from, or submit jobs with a workload.")
 	}
 	if holders := s.System(o.reads).Options.Places().Machines(); o.Copies > holders {
-		all = append(all, fmt.Sprintf("the output gets only %d of its %d copies, because %s has no more DataNodes.", holders, o.Copies, o.reads))
+		all = append(all, fmt.Sprintf("the output gets only %d of its %d replicas, because %q has no more DataNodes.", holders, o.Copies, o.reads))
 	}
 	for i := range s.Loads {
 		l := &s.Loads[i]
@@ -136,10 +136,10 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		}
 		trip := s.LongestTrip([]experiments.Site{{Name: cmp.Or(l.Site, experiments.Internet), Machines: 2}}, o.master)
 		if least+trip > l.Deadline {
-			all = append(all, fmt.Sprintf("a job of %s may take %v even in an idle cluster, but it is stopped at its deadline of %v.", l.Name, round(least+trip), l.Deadline))
+			all = append(all, fmt.Sprintf("a job of workload %q may take %v even in an idle cluster, but it is stopped at its deadline of %v.", l.Name, round(least+trip), l.Deadline))
 		}
 		if share := shared.Beyond(l, o.input.Files); share > 0.01 {
-			all = append(all, fmt.Sprintf("about %.0f%% of the keys of %s have no file in %s at first, so their jobs fail.", 100*share, l.Name, o.reads))
+			all = append(all, fmt.Sprintf("about %.0f%% of the keys of workload %q have no file in %q at the start, so their jobs fail.", 100*share, l.Name, o.reads))
 		}
 	}
 	all = all[:min(2, len(all))]
@@ -164,7 +164,8 @@ func (o *options) joinedWords(s *experiments.Scenario) []string {
 	if n := s.Resolved.Get("systems").Get(o.reads).Get("text"); n != nil {
 		name = n.Text
 	}
-	return []string{fmt.Sprintf("line %d of %s has the blank %U, which counts as part of a word, as in Hadoop. Replace such blanks with ASCII ones to part words there.",
+	return []string{fmt.Sprintf("line %d of %s contains the space character %U, which counts as "+
+		"part of a word, as in Hadoop. Replace it with an ASCII space to split words there.",
 		strings.Count(text[:at], "\n")+1, name, blank)}
 }
 

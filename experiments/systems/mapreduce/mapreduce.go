@@ -15,11 +15,15 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "mapreduce",
-		Doc: "Batch jobs after MapReduce (Dean and Ghemawat, 2004), with the defaults of Hadoop. A job has a map for each block of a file of an hdfs, then a shuffle, and reduces. " +
-			"With on: fs.datanode the workers share the machines of the DataNodes, and the program goes to the data. Without it they have their own, and the data goes to the program. " +
-			"If the hdfs has a text, jobs really compute, and nines trace DIR --output SYSTEM prints the result. Otherwise bytes are counted. " +
-			"Each operation of a load is a job on the file of its key, which is stopped at the deadline. If nobody calls the system, it runs one job on file 0 when the run begins. " +
-			"Selectors know the roles worker and master, as in jobs.worker3.",
+		Doc: "Batch processing modelled on MapReduce (Dean and Ghemawat, 2004), with Hadoop's defaults. A job " +
+			"reads one file from an `hdfs` system, runs one map task per block, shuffles the results, and runs reduce " +
+			"tasks. Use it to study data locality, stragglers and recovery from worker failures.\n\n" +
+			"With `on: fs.datanode`, the workers run on the DataNodes of the system `fs`, so tasks can read their " +
+			"input locally. Otherwise the workers have their own machines, and read over the network. " +
+			"If the `hdfs` system sets `text`, jobs compute a real result, which `nines trace DIR --output SYSTEM` prints. Otherwise only data sizes are simulated.\n\n" +
+			"Each operation of a workload submits a job on the file that its key addresses. The job is stopped at the " +
+			"workload's deadline. If nothing calls the system, it runs one job on file 0 at the start of the run. " +
+			"Faults can target the roles `worker` and `master`, as in `jobs.worker3`.",
 		Differences: differences(),
 		Verbs:       []*ask.Verb{protocol.Submit},
 		Weak:        true,
@@ -37,23 +41,33 @@ func differences() []experiments.Difference {
 		{
 			Product: "Hadoop MapReduce", ID: "task-timeout", Direction: "optimistic",
 			When: "elapsed > 10m and key(map-time) > 10m or elapsed > 10m and key(reduce-time) > 10m",
-			Text: "It kills an attempt that reports no progress for 10 minutes (mapreduce.task.timeout), and the job fails with the fourth. Here every task reports progress.",
+			Text: "Hadoop kills a task attempt that reports no progress for 10 minutes (mapreduce.task.timeout), " +
+				"and fails the job after the fourth such attempt. In the model every task reports progress.",
 		},
 		{
 			Product: "Hadoop MapReduce", ID: "master-recovery", Direction: "pessimistic",
 			When: "hit(crash|kill|amnesia:master) > 0",
-			Text: "Each job has an application master, and a new one keeps the finished tasks. Here one master runs all jobs. After a restart it begins them anew.",
+			Text: "In Hadoop each job has its own application master, which keeps the finished tasks when it is " +
+				"restarted. In the model one master runs all jobs, and starts them from scratch after a restart.",
 		},
 	}
 	for _, text := range []string{
-		"It needs seconds to start a job and about one to start a task, and hands out tasks only at heartbeats. Here a job and a task begin at once. Put the start of a task into map-time and reduce-time.",
-		"YARN hands out containers by memory and cores, to maps and reduces alike, from queues with shares. Here a worker has slots for maps and slots for reduces, as in Hadoop 1, and the oldest job comes first.",
-		"Its fair scheduler has delay scheduling off by default, and a launch does not reset its count. Here the rule is that of the capacity scheduler, but a job waits as long for a rack as for a machine.",
-		"Its input is a folder of files. Here it is one file: let small blocks stand for small files.",
-		"The output becomes files. Here it takes the time and the way of a write, but no later job can read it, it takes no space, and it is not lost with its DataNodes.",
-		"Its tasks sort and merge in several passes, on the disks of the DataNode. Here a worker has one disk of its own. A map writes its output once. A reduce writes and reads its input once if that is above 700 MB. That disk is never full.",
-		"A reduce fetches from each worker. Here it does so for a real job, and for up to 10,000 pairs of a map and a reduce. In a larger job one stream stands for the outputs of several workers, as long as these are up and can be reached. Each worker sends as many bytes, but fewer reduces wait for a slow one.",
-		"Its tasks fail by themselves, of bad records or lack of memory, and a job then avoids the machine. Here they fail only if they cannot read, write or hand over their output.",
+		"Hadoop needs several seconds to start a job and about a second to start a task, and assigns tasks only at heartbeats. " +
+			"In the model, jobs and tasks start immediately. Add a task's startup time to `map-time` and `reduce-time`.",
+		"YARN allocates containers by memory and cores, for map and reduce tasks alike, from queues that each have a share of the " +
+			"cluster. In the model a worker has separate map and reduce slots, as in Hadoop 1, and the oldest job has priority.",
+		"In Hadoop's fair scheduler, delay scheduling is off by default, and launching a task does not reset the count of skipped slots. The " +
+			"model follows the capacity scheduler, except that a job waits equally long for a rack-local slot and for a node-local slot.",
+		"A Hadoop job reads a folder of files. In the model a job reads one file: use small blocks to represent small files.",
+		"Hadoop stores a job's output as files. In the model the output takes the same time and network path as a write, " +
+			"but is not stored: later jobs cannot read it, it uses no space, and it is not lost when DataNodes fail.",
+		"Hadoop tasks sort and merge in several passes, on the DataNode's disks. In the model each worker has one disk of its own, which never fills " +
+			"up. A map task writes its output once. A reduce task writes its input to disk and reads it back once if the input exceeds 700 MB.",
+		"In Hadoop each reduce task fetches from every worker. The model does the same for jobs on a real `text`, and for jobs in which " +
+			"maps × reduces is at most 10,000. In larger jobs, one transfer represents the output of several workers, as long as they are up and " +
+			"reachable. Each worker still sends the same number of bytes, but a slow worker delays fewer reduce tasks.",
+		"Hadoop tasks can fail because of bad records or lack of memory, and the job then avoids that machine. In " +
+			"the model a task fails only if it cannot read its input, or cannot write or deliver its output.",
 	} {
 		all = append(all, experiments.Difference{Product: "Hadoop MapReduce", Text: text})
 	}

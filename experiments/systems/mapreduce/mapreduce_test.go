@@ -97,11 +97,11 @@ func TestUnfinishedJobsSayWhy(t *testing.T) {
 	}{
 		{"the input, file 7, cannot be opened: there is no such file", []string{"load.users.script=[{at: 0s, submit: 7}]"}},
 		{"its input cannot be read: no DataNode could deliver block", []string{"faults.f={kill: fs.datanode, at: 0s}"}},
-		{"no NameNode had said where the blocks are", []string{short, "faults.f={crash: fs.namenode, at: 0s}"}},
+		{"no NameNode had returned the block locations", []string{short, "faults.f={crash: fs.namenode, at: 0s}"}},
 		{"its output cannot be written: too few DataNodes", []string{"systems.fs.capacity=410MB"}},
 		{"no worker was alive", []string{"faults.f={crash: jobs.worker, at: 500ms}"}},
 		{"3 of 4 maps and 0 of 4 reduces were finished, and map", []string{short, "systems.jobs.map-time=5s", "faults.f={pause: jobs.worker2, at: 2s}"}},
-		{"silent for 58s of the 10m after which it is lost", []string{short, "systems.jobs={map-time: 5s, heartbeat: 100ms}", "faults.f={pause: jobs.worker2, at: 2s}"}},
+		{"no heartbeat for 58s (a worker is declared lost after 10m)", []string{short, "systems.jobs={map-time: 5s, heartbeat: 100ms}", "faults.f={pause: jobs.worker2, at: 2s}"}},
 		{"had done 59% in 1m0s", []string{short, "systems.jobs={map-time: 99s, heartbeat: 100ms}"}},
 		{"the job was lost when the master crashed", []string{short, "faults.f={crash: jobs.master, at: 500ms}"}},
 		{"the master had not heard of the job", []string{short, "faults.f={kill: jobs.master, at: 0s}"}},
@@ -142,15 +142,15 @@ func TestWrongInput(t *testing.T) {
 	for _, c := range []struct{ text, setting, want string }{
 		{"a", "systems.fs.text=other.txt", `"other.txt" does not exist in the scenario's folder`},
 		{"a", "systems.fs.text=../book.txt", "is not the path of a file in the scenario's folder"},
-		{strings.Repeat("a", 4<<20+1), "", "has 4.1 MiB, and a text may have 4 MiB"},
+		{strings.Repeat("a", 4<<20+1), "", "has 4.1 MiB, and a text may have at most 4 MiB"},
 		{"", "", `"book.txt" is empty`},
 		{"PK\x03\x04\x14\x00\x00\x00", "", "is not plain text"},
 		{strings.Repeat("a", 50_000), "", "the text would have more than 10,000 blocks"},
-		{"a", "systems.fs.fidelity=counters", "a text needs real bytes"},
+		{"a", "systems.fs.fidelity=counters", "`text` needs real data"},
 		{"a", "systems.jobs.reduces=0", "the job word-count needs a reduce"},
-		{"a", "systems.jobs.reads=~", "needs the key reads"},
-		{"a", "systems.fs={kind: register, text: ~, block: ~, machines: ~, replicas: 3}", "fs is no system of kind hdfs"},
-		{"a", "systems.jobs.expiry=1s", "it must be at least 2s"},
+		{"a", "systems.jobs.reads=~", "needs the key `reads`"},
+		{"a", "systems.fs={kind: register, text: ~, block: ~, machines: ~, replicas: 3}", `"fs" is not a system of kind hdfs`},
+		{"a", "systems.jobs.expiry=1s", "`expiry` must be at least 2s"},
 		{"a", "measure.report=['moved(jobs, cargo)']", "choose program, input, shuffle or output"},
 	} {
 		settings := []string{cmp.Or(c.setting, "measure.to=5s")}
@@ -181,7 +181,7 @@ func TestTextsAsPeopleSaveThem(t *testing.T) {
 
 func TestDoubtfulTextsAreWarnedOf(t *testing.T) {
 	for text, want := range map[string]string{
-		"a\nb\u3000c": "line 2 of book.txt has the blank U+3000", "a\u00a0b": "U+00A0", "\xd1\xa7\xc9\xfa": "book.txt: line 1 is not UTF-8", "学 生": "[]",
+		"a\nb\u3000c": "line 2 of book.txt contains the space character U+3000", "a\u00a0b": "U+00A0", "\xd1\xa7\xc9\xfa": "book.txt: line 1 is not UTF-8", "学 生": "[]",
 	} {
 		f, err := decode.FileIn(fstest.MapFS{"book.txt": {Data: []byte(text)}}, "s.yaml", []byte(book), nil, systems.Builtin())
 		if err != nil {

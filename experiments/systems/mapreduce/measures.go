@@ -27,30 +27,37 @@ func allMeasures() []*experiments.Measure {
 			Tasks: tasks, Phases: []string{"map", "shuffle", "reduce"},
 			Clause: "the PERCENTILE job of the system SYSTEM took VALUE WHEN", Label: "PERCENTILE time that a job takes in SYSTEM WHEN",
 			Title: "PERCENTILE job duration", Example: "makespan(jobs)",
-			Doc: "The time from the submission of a job to the end of its last task: the median of all jobs of all runs, or another percentile. A job that failed or was not finished counts as lasting beyond the end of its run (Kaplan and Meier, 1958). " +
-				"For the mean of the finished jobs, use the latency of their load. The figure \"tasks\" shows the attempts behind it."},
+			Doc: "Job completion time, from submission to the end of the last task. It is the median over all jobs of all runs, unless you give " +
+				"another percentile. A failed or unfinished job is treated as lasting beyond the end of its run (Kaplan and Meier, 1958). " +
+				"For the mean over finished jobs, use the latency of the workload that submits them. The figure `tasks` shows the individual task attempts."},
 		{Name: "locality", Args: timed, Unit: experiments.Share, Evaluate: within(protocol.OnMachine),
-			Clause: "VALUE of the maps of SYSTEM ran where their block was WHEN", Label: "maps of SYSTEM that ran on a machine with their block WHEN",
+			Clause: "VALUE of the map tasks of SYSTEM ran on a machine that stores their input WHEN", Label: "data-local map tasks of SYSTEM WHEN",
 			Title: "data-local map tasks", Example: "locality(jobs)",
-			Doc: "The share of the attempts of maps that began on a machine that had their block when the job began, as in Hadoop's counter of data-local maps. An erasure-coded block is on no machine."},
+			Doc: "The share of map task attempts that were data-local, as in Hadoop's counter. An attempt is data-local " +
+				"if its machine held its input block when the job began. An erasure-coded block is never local."},
 		{Name: "rack-locality", Args: timed, Unit: experiments.Share, Evaluate: within(protocol.InRack),
-			Clause: "VALUE of the maps of SYSTEM ran in a rack with their block WHEN", Label: "maps of SYSTEM that ran in a rack with their block WHEN",
+			Clause: "VALUE of the map tasks of SYSTEM ran in a rack that stores their input WHEN", Label: "map tasks of SYSTEM in the same rack as their input WHEN",
 			Title: "rack-local map tasks", Example: "rack-locality(jobs)",
-			Doc: "The share of the attempts of maps that began in a rack that had their block, on its machine or on another."},
+			Doc: "The share of map task attempts that started in a rack that held their input block. This includes data-local attempts."},
 		{Name: "wasted", Args: timed, Unit: experiments.Share, Evaluate: wasted,
-			Clause: "VALUE of the work of SYSTEM was done twice or in vain WHEN", Label: "work of SYSTEM that was done twice or in vain WHEN",
+			Clause: "VALUE of the task time of SYSTEM was wasted WHEN", Label: "wasted task time of SYSTEM WHEN",
 			Title: "wasted work", Example: "wasted(jobs)",
-			Doc: "Work done twice: the share of the time of all attempts that went into those whose result was not used. They failed, lost against a backup or were a backup that lost, their output was lost and computed again, or their job failed. " +
-				"amount(map-lost) and amount(backup) count attempts."},
+			Doc: "The share of all task time spent on attempts whose result was not used. An attempt is wasted if it fails, if " +
+				"another attempt of the same task finishes first, if its output is lost and recomputed, or if its job fails. " +
+				"amount(map-lost) counts the recomputed map tasks, and amount(backup) the speculative attempts."},
 		{Name: "moved", Args: []experiments.Arg{measures.System, cargo, measures.When}, Unit: experiments.PerOperation, Counts: "MB", Check: checkCargo, Evaluate: moved, Hauls: hauls,
 			Clause: "the system SYSTEM sent VALUE MB of BYTES over the network WHEN", Label: "BYTES that SYSTEM sends over the network WHEN, MB",
 			Title: "network traffic for the BYTES, MB", Example: "moved(jobs, input)",
-			Doc: "Megabytes (10^6 bytes) that went from one machine to another for the jobs. Each copy of the output counts. A stream counts when it ends, unless its attempt is stopped before. The figure \"routes\" shows where they went."},
+			Doc: "Megabytes (10^6 bytes) that jobs transferred between machines. Each replica of the output counts. A transfer " +
+				"counts when it ends, unless its task attempt was stopped earlier. The figure `routes` shows where the data went."},
 		{Name: "finished", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: finished, Example: "finished(jobs)",
-			Doc: "Each job that was submitted in the measured time was finished. Otherwise it says why one was not. It is violated if a job has failed or was stopped at its deadline, or if nothing has got further for longer than all time-outs. " +
-				"It is undecided if the run ends while a job may still get there. It is always reported."},
+			Doc: "Checks that every job submitted in the measurement window finished, and gives the reason if one did not. The check " +
+				"is violated if a job failed, was stopped at its deadline, or made no progress for longer than all timeouts. " +
+				"It is undecided if the run ends while a job may still finish. It is always reported."},
 		{Name: "correct", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: correct, Example: "correct(jobs)",
-			Doc: "Each finished job has the bytes of the sequential program as its output. For word-count and deal, the lines of all parts are sorted first. A job whose bytes are only counted must have one part from each task. A run without a finished job is not judged."},
+			Doc: "Checks that each finished job has the same output as a sequential run of the program. For the jobs " +
+				"`word-count` and `deal`, the lines of all output parts are sorted before the comparison. A job without real data " +
+				"must have one output part per task. A run without a finished job is not evaluated."},
 	}
 }
 
@@ -126,7 +133,7 @@ func wasted(o *experiments.Observation, args experiments.Arguments) experiments.
 
 func checkCargo(_ *experiments.Scenario, args experiments.Arguments) error {
 	if name := args["bytes"]; name != "" && !slices.Contains(cargoes, name) {
-		return fmt.Errorf("%q are no bytes of a job: choose %s", name, words.List(cargoes, "or"))
+		return fmt.Errorf("%q is not a type of job traffic: choose %s", name, words.List(cargoes, "or"))
 	}
 	return nil
 }
@@ -159,7 +166,7 @@ func finished(o *experiments.Observation, args experiments.Arguments) experiment
 			continue
 		}
 		if q.Verdict, q.Reason = experiments.Undecided, j.Why; len(a.Jobs) > 1 {
-			q.Reason = fmt.Sprintf("as to the job submitted at %v, %s", j.From, j.Why)
+			q.Reason = fmt.Sprintf("for the job submitted at %v, %s", j.From, j.Why)
 		}
 		if hopeless {
 			q.Verdict = experiments.Violated

@@ -82,11 +82,11 @@ func (s *system) Account() any {
 func (a *account) Output() (string, error) {
 	switch {
 	case !a.real:
-		return "", errors.New("its jobs only count bytes: give its hdfs a text")
+		return "", errors.New("its jobs process no real data: set `text` in its hdfs system")
 	case a.Finished:
 		return a.History.Output, nil
 	case len(a.Jobs) == 0:
 		return "", errors.New("no job was submitted")
 	}
-	return "", errors.New("no job was finished; of the first: " + a.Jobs[0].Why)
+	return "", errors.New("no job finished; for the first job: " + a.Jobs[0].Why)
 }

@@ -6,14 +6,16 @@ var differences = []experiments.Difference{
 	{
 		Product: "Linux md", ID: "no-checksums", Direction: "optimistic",
 		When: "hit(rot|lost-writes|misdirected-writes) > 0 and key(verify) != false",
-		Text: "It keeps no checksums of sectors, so it returns whatever a disk returns. This kind keeps them by default; verify: false is like md.",
+		Text: "Linux md keeps no sector checksums, so it returns whatever a disk returns. The model keeps checksums by default; set `verify: false` to match md.",
 	},
-	{Product: "Linux md", Text: "It limits a rebuild to 200 MB/s on each disk by default (speed_limit_max). This kind has no limit by default; rebuild: 200MB/s sets one."},
+	{Product: "Linux md", Text: "Linux md limits a rebuild to 200 MB/s per disk by default " +
+		"(speed_limit_max). The model has no limit by default; set `rebuild: 200MB/s` to match md."},
 }
 
 var exceptions = []experiments.Exception{
-	{Law: experiments.Effect, Case: "estimate", Reason: "It changes no run. It chooses how P(loss) and mtbf(loss) are found."},
-	{Law: experiments.Effect, Case: "chunk beside fidelity: counters", Reason: "It then only rounds amounts of bytes, such as the capacity, to whole chunks."},
+	{Law: experiments.Effect, Case: "estimate", Reason: "The key `estimate` does not change the simulation. It only selects how P(loss) and mtbf(loss) are computed."},
+	{Law: experiments.Effect, Case: "chunk beside fidelity: counters", Reason: "With `fidelity: counters`, " +
+		"the key `chunk` only rounds sizes, such as the capacity, to whole chunks."},
 }
 
 func (o *options) idleBlock() string {
@@ -28,7 +30,7 @@ func (o *options) idleBlock() string {
 
 func (o *options) idleRenew() string {
 	if o.called {
-		return "an array that a load calls always goes on with the disks that are left"
+		return "an array that serves a workload always continues with its remaining disks"
 	}
 	return ""
 }

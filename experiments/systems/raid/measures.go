@@ -21,7 +21,8 @@ func measuresOfArrays() []*experiments.Measure {
 			Label:   "disk requests for each of the KIND of SYSTEM WHEN",
 			Title:   "disk requests per KIND",
 			Example: "ios(array, writes)",
-			Doc:     "Disk requests for each request to the array. If a request finds damaged data and repairs it, the disk requests for the repair are included. Those of rebuilds and of the journal are not."},
+			Doc: "The mean number of disk requests per request to the array (I/O amplification). It includes the disk " +
+				"requests needed to repair damaged data that a request finds. It excludes rebuilds and the journal."},
 		{Name: "iops", Args: requests, Unit: experiments.PerOperation, Check: checkServed, Evaluate: iops,
 			Clause:  "the rate of KIND that SYSTEM served WHEN was VALUE per second",
 			Label:   "KIND that SYSTEM served WHEN, per second",
@@ -39,40 +40,42 @@ func measuresOfArrays() []*experiments.Measure {
 			Label:   "disk requests that went to the busiest disk of SYSTEM",
 			Title:   "share of the busiest disk",
 			Example: "busiest(array)",
-			Doc:     "Share of all disk requests that went to the busiest disk. With n disks it is 1/n if the work is spread evenly."},
+			Doc:     "The share of all disk requests that went to the array's busiest disk. With n disks and an even load it is 1/n."},
 		{Name: "intact", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Check: checkBlocks, Evaluate: intact, Example: "intact(array)",
-			Doc: "No read returned wrong data. Damaged data is repaired, or the read fails."},
+			Doc: "Checks that no read from the array returned wrong data. A read of damaged data must either repair the data or fail."},
 		{Name: "capacity", Args: []experiments.Arg{measures.System}, Unit: experiments.Share, Whole: true, Evaluate: arrayCapacity,
-			Clause:  "users can fill VALUE of the bytes of SYSTEM",
-			Label:   "bytes of SYSTEM that users can fill",
+			Clause:  "the usable capacity of SYSTEM is VALUE of its raw capacity",
+			Label:   "usable capacity of SYSTEM",
 			Title:   "usable capacity",
 			Example: "capacity(array)",
-			Doc:     "Share of the bytes of all disks that users can fill with data. Spares do not count."},
+			Doc:     "The array's usable capacity, as a share of the raw capacity of its disks. Spares are excluded."},
 		{Name: "tolerates", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "disks", Whole: true, Evaluate: tolerates,
 			Clause:  "the system SYSTEM survives the loss of any VALUE disks",
 			Label:   "disks that SYSTEM can lose",
 			Title:   "disk failures tolerated",
 			Example: "tolerates(array)",
-			Doc:     "How many disks an array can lose without losing data, whichever they are."},
+			Doc:     "How many simultaneous disk failures an array survives without data loss, whichever disks fail."},
 		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "bytes", Whole: true, Evaluate: lostBytes,
 			Clause:  "the system SYSTEM lost VALUE bytes",
 			Label:   "bytes that SYSTEM lost",
 			Title:   "bytes lost",
 			Example: "lost(array)",
-			Doc:     "How many bytes were lost in the run, because too many disks were missing, or because of a latent error. An array counts as full. Its disks are lost by the fault fail; amnesia only crashes its controller."},
+			Doc: "How many bytes were lost during the run, because too many disks had failed or because of a latent sector error. " +
+				"The array is assumed to be full. Use the fault `fail` to destroy disks; `amnesia` only crashes the controller."},
 		{Name: "nomdl", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "bytes/TB", Whole: true, Evaluate: nomdl,
-			Clause:  "for each terabyte that it holds, SYSTEM lost VALUE bytes",
-			Label:   "bytes lost for each terabyte of SYSTEM",
+			Clause:  "the system SYSTEM lost VALUE bytes per terabyte stored",
+			Label:   "bytes lost per terabyte of SYSTEM",
 			Title:   "bytes lost for each terabyte",
 			Example: "nomdl(array)",
-			Doc:     "Bytes lost in the run for each terabyte (10^12 bytes) that the arrays hold. This is the normalised magnitude of data loss (Greenan, Plank and Wylie, 2010). If no data was lost in any run, it is 0. That does not mean that data is never lost: see P(loss)."},
+			Doc: "Bytes lost during the run per terabyte (10^12 bytes) that the arrays store. This is the normalised magnitude of data loss " +
+				"(Greenan, Plank and Wylie, 2010). A value of 0 means only that none of the runs lost data: use P(loss) for the probability of a loss."},
 	}
 }
 
 // checkBlocks refuses an array without bytes.
 func checkBlocks(s *experiments.Scenario, args experiments.Arguments) error {
 	if p := s.System(args["system"]); p.Options.(*options).counters {
-		return fmt.Errorf("%s has no bytes: say fidelity: bytes", p.Name)
+		return fmt.Errorf("array %q stores no data: set fidelity: bytes", p.Name)
 	}
 	return nil
 }
@@ -84,7 +87,7 @@ func checkServed(s *experiments.Scenario, args experiments.Arguments) error {
 	}
 	called := func(l experiments.Load) bool { return l.Calls == args["system"] }
 	if !slices.ContainsFunc(s.Loads, called) {
-		return fmt.Errorf("no load calls %s", args["system"])
+		return fmt.Errorf("no workload calls %q", args["system"])
 	}
 	return nil
 }
@@ -142,7 +145,7 @@ func intact(o *experiments.Observation, args experiments.Arguments) experiments.
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 	if wrong := accountOf(o, args).Wrong; wrong > 0 {
 		q.Verdict = experiments.Violated
-		q.Reason = words.Count(wrong, "read") + " returned other bytes than were written"
+		q.Reason = words.Count(wrong, "read") + " returned data that differs from what was written"
 	}
 	return q
 }

@@ -45,10 +45,10 @@ func TestMeasuresOfArrays(t *testing.T) {
 func TestMeasuresOfArraysAreRefused(t *testing.T) {
 	for measure, want := range map[string]string{
 		"capacity(store)":      "only a raid has this measure",
-		"ios(years, writes)":   "has no bytes",
-		"iops(idle)":           "no load calls idle",
-		"intact(years)":        "has no bytes",
-		"busiest(idle)":        "no load calls idle",
+		"ios(years, writes)":   "stores no data",
+		"iops(idle)":           `no workload calls "idle"`,
+		"intact(years)":        "stores no data",
+		"busiest(idle)":        `no workload calls "idle"`,
 		"throughput(nowhere)":  "there is no system",
 		"nomdl(array, writes)": "one argument too many",
 	} {

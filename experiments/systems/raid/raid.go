@@ -22,15 +22,18 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "raid",
-		Doc: "An array of disks behind one controller. It has striping, mirrors, parity, P and Q, and Reed–Solomon codes. With fidelity: bytes, it stores real bytes on virtual disks, " +
-			"with checksums, spares and rebuilds, and serves reads and writes of blocks. With fidelity: counters, it only counts which disks are missing, and simulates years in " +
-			"microseconds. With a repair time, both have the same failures and the same losses. Disks may have any size. With bytes and more than 64 MiB, rebuilds and scrubs " +
-			"stream over what was never written: that keeps the disks busy and takes no memory. All else is copied one chunk at a time, which is slower.",
+		Doc: "A RAID array: several disks behind one controller, with striping, mirroring, single or double parity, or a " +
+			"Reed–Solomon code. Use it to compare RAID levels by throughput, rebuild time and probability of data loss.\n\n" +
+			"With `fidelity: bytes`, the array stores real data on simulated disks, with checksums, spares and rebuilds, and serves block " +
+			"reads and writes. With `fidelity: counters`, it only tracks which disks have failed, and simulates years in microseconds. " +
+			"If the fault specifies a repair time, both modes produce the same disk failures and data losses.\n\n" +
+			"Disks may have any size. With `fidelity: bytes` and disks larger than 64 MiB, rebuilds and scrubs " +
+			"process regions that were never written in bulk, which keeps the disks busy but needs no memory. All other data is copied one chunk at a time, which is slower.",
 		Verbs:       register.Verbs,
 		Usual:       []string{"P(loss)", "count(failure, %s)", "mtbf(loss, %s)"},
 		Events:      []*nodes.Event{failure, repair, loss, defect},
 		Measures:    measuresOfArrays(),
-		Component:   &experiments.ComponentKind{Name: "disk", Doc: "A disk of the array. With several arrays, the numbers go on from one array to the next."},
+		Component:   &experiments.ComponentKind{Name: "disk", Doc: "A disk of the array. With several arrays, disks are numbered consecutively across all arrays."},
 		Differences: differences,
 		Exceptions:  exceptions,
 		Files:       files,
@@ -41,9 +44,12 @@ func Kind() *experiments.System {
 // What an array tells of itself.
 var (
 	failure = &nodes.Event{Name: "failure", Doc: "a disk failed"}
-	repair  = &nodes.Event{Name: "repair", Doc: "from the failure of a disk until its data is back or lost; a loss cuts it short, and a disk that is one too many gets none"}
-	loss    = &nodes.Event{Name: "loss", Unit: "lost bytes", Fatal: true, Doc: "data was lost, because too many disks were missing, or because of a latent error; the amount is in bytes"}
-	defect  = &nodes.Event{Name: "defect", Doc: "data was lost because of a latent error; a rebuild could not read a sector that it needed"}
+	repair  = &nodes.Event{Name: "repair",
+		Doc: "a failed disk is being repaired; the event lasts from the failure until the disk's data is rebuilt " +
+			"or the array loses data. A disk failure that itself causes data loss starts no repair event"}
+	loss = &nodes.Event{Name: "loss", Unit: "lost bytes", Fatal: true,
+		Doc: "data was lost, because too many disks had failed or because of a latent sector error; the amount is in bytes"}
+	defect = &nodes.Event{Name: "defect", Doc: "data was lost because of a latent sector error; a rebuild could not read a sector that it needed"}
 )
 
 // options are the parameters of an array.
@@ -66,37 +72,60 @@ func (o *options) Params() []param.Param {
 	ofBytes := param.Unless(func() bool { return !o.counters }, "fidelity is counters, which stores no bytes")
 	return []param.Param{
 		{Name: "level", Value: param.Choice(&o.Level, "0 1 3 4 5 6 10 rs", raid.Level0, raid.Level1, raid.Level3, raid.Level4, raid.Level5, raid.Level6, raid.Level10, raid.ReedSolomon), Default: "5",
-			Doc: "0: striping; 1: every disk holds everything; 3: each block is spread over all data disks, with parity on a disk of its own; 4: whole blocks, with parity on a disk of its own; 5: rotating parity; 6: P and Q; 10: striped mirrors; rs: Reed–Solomon"},
+			Doc: "the RAID level. 0: striping; 1: every disk is a full mirror; 3: each block is split across " +
+				"all data disks, with a dedicated parity disk; 4: block-level striping with a dedicated parity disk; 5: " +
+				"rotating parity; 6: double parity (P and Q); 10: striped mirrors; rs: Reed–Solomon"},
 		{Name: "disks", Value: param.Int(&o.Disks, 1, 255), Default: "8", Doc: "number of disks in an array"},
-		{Name: "checks", Value: param.Int(&o.Checks, 1, 254), Doc: "rs only: how many pieces of a stripe are checks and not data; the array survives the loss of that many disks; default: 2"},
-		{Name: "copies", Value: param.Int(&o.Copies, 2, 255), Doc: "level 10 only: how many disks hold each chunk; default: 2"},
+		{Name: "checks", Value: param.Int(&o.Checks, 1, 254),
+			Doc: "number of parity chunks per stripe, for `level: rs` only. The array survives that many disk failures; default: 2"},
+		{Name: "copies", Value: param.Int(&o.Copies, 2, 255), Doc: "number of disks that hold each chunk, for `level: 10` only; default: 2"},
 		{Name: "spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
-			Doc: "number of spare disks; a spare replaces a failed disk and is rebuilt at once. If the fault has a repair time, that includes the rebuild, and a spare only saves the time until a new disk is delivered"},
+			Doc: "number of hot spares. A spare replaces a failed disk, and the rebuild starts immediately. If the fault specifies " +
+				"a repair time, that time includes the rebuild, so a spare only saves the wait for the delivery of a new disk"},
 		{Name: "fidelity", Value: param.Choice(&o.counters, "bytes counters", false, true), Default: "bytes",
-			Doc: "bytes: store real bytes, and serve loads; counters: only count missing disks, for many runs of years. With bytes, a failed disk is missing until its repair is over, and is rebuilt then"},
-		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "counters only: how many such arrays there are"},
-		{Name: "chunk", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "bytes on one disk before the next disk is used"},
+			Doc: "how much detail is simulated. `bytes`: store real data and serve workloads; a failed disk is missing until its repair time has " +
+				"passed, and is then rebuilt. `counters`: only track which disks have failed, which is fast enough to simulate years many times over"},
+		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "number of identical arrays, for `fidelity: counters` only"},
+		{Name: "chunk", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used"},
 		{Name: "capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},
 		{Name: "disk", Value: param.Choice(&o.spinning, "ssd hdd", false, true), Default: "ssd",
-			Doc: "ssd: 100us a read, 20us a write, 500 MB/s; hdd: 7200 rpm with an arm, 5.5 ms mean seek, 150 MB/s"},
-		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Doc: "sequential speed of one disk, such as 270MB/s; default: see disk"},
-		{Name: "block", Value: param.Size(&o.block), Default: "4KiB", Idle: o.idleBlock, Doc: "bytes that an operation reads or writes, rounded up to whole sectors (for level 3, on all disks); key n is the n-th block"},
-		{Name: "request", Value: param.Choice(&o.stripes, "block stripe", false, true), Default: "block", Idle: ofBytes, Doc: "block: an operation reads or writes one block; stripe: it reads or writes a whole stripe, and key n is the n-th stripe"},
+			Doc: "the type of disk. `ssd`: 100us per read, 20us per write, 500 MB/s; `hdd`: 7200 rpm, 5.5 ms mean seek time, 150 MB/s"},
+		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Doc: "sequential speed of one disk, such as 270MB/s; default: the speed of the type set in `disk`"},
+		{Name: "block", Value: param.Size(&o.block), Default: "4KiB", Idle: o.idleBlock,
+			Doc: "how many bytes an operation reads or writes, rounded up to whole sectors (with `level: " +
+				"3`, to whole sectors on every disk). A workload's key n addresses the n-th block"},
+		{Name: "request", Value: param.Choice(&o.stripes, "block stripe", false, true), Default: "block", Idle: ofBytes,
+			Doc: "what one operation reads or writes. `block`: one block; `stripe`: a whole stripe, so that a workload's key n addresses the n-th stripe"},
 		{Name: "order", Value: param.Choice(&o.sequential, "keys sequential", false, true), Default: "keys", Idle: ofBytes,
-			Doc: "keys: an operation goes to the block of its key; sequential: it ignores its key and goes on where the last operation ended, as when a file is read"},
+			Doc: "the access pattern. `keys`: an operation accesses the block that its key addresses; `sequential`: " +
+				"it ignores its key and continues where the previous operation ended, as when a file is read"},
 		{Name: "rebuild", Value: param.ShareOrBandwidth(&o.rebuild, &o.rebuildSpeed), Default: "100%",
-			Doc: "share of the time that a rebuild or a scrub may use, at least 1%, or its highest speed on each disk; the rest is for the load. It decides how long a repair takes if the fault has no repair time, as with repair: {delivery: 2d}"},
+			Doc: "throttles rebuilds and scrubs to leave room for the workload. Give either the share of the " +
+				"time that they may use (at least 1%) or their maximum speed per disk. If the fault specifies no repair " +
+				"time, as with `repair: {delivery: 2d}`, this limit determines how long a repair takes"},
 		{Name: "journal", Value: param.Bool(&o.journal), Default: "false", Idle: ofBytes, Doc: "write to a journal first, so that a crash leaves no write half done. Without a journal, a crash can tear blocks of several sectors, and parity may no longer match the data (the write hole)"},
-		{Name: "verify", Value: param.Bool(&o.verify), Default: "true", Idle: ofBytes, Doc: "keep a checksum of every sector; false: trust whatever a disk returns"},
-		{Name: "latent", Value: param.Times(&o.latent), Doc: "counters only: time until a disk has an unreadable sector that nobody has noticed; default: never"},
+		{Name: "verify", Value: param.Bool(&o.verify), Default: "true", Idle: ofBytes,
+			Doc: "keep a checksum of every sector, to detect silent corruption; `false`: trust whatever a disk returns"},
+		{Name: "latent", Value: param.Times(&o.latent),
+			Doc: "time until a disk develops a latent sector error (an unreadable sector that " +
+				"has not been detected), for `fidelity: counters` only; default: never"},
 		{Name: "unreadable", Value: param.Number(&o.unreadable, 0, 1e-9), Idle: param.Unless(func() bool { return o.Level != raid.Level0 }, "level 0 has no redundancy to rebuild from"),
-			Doc: "unrecoverable errors per bit that a rebuild reads, such as 1e-14; a rebuild reads whole disks. With bytes, it meets each error on its way. Counters draw for whole disks as soon as no redundancy is left, even if a rebuild is half done; default: none"},
-		{Name: "scrub", Value: param.Times(&o.scrub), Doc: "counters: how long an unreadable sector goes unnoticed; bytes: time from the end of a scrub to the next one; default: no scrub"},
-		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Idle: o.idleRenew, Doc: "an array that has lost data starts again with new disks, if disks have lifetimes; the mean time between losses is then the MTTDL; false: it goes on with the disks that are left; an array that a load calls always does this, and so does one of bytes after a loss during a rebuild"},
+			Doc: "the rate of unrecoverable read errors (URE) per bit that a rebuild reads, such as 1e-14. A rebuild reads whole " +
+				"disks. With `fidelity: bytes`, an error occurs when the rebuild reaches it. With `fidelity: counters`, errors are sampled for " +
+				"whole disks as soon as the array has no redundancy left, even if a rebuild is half done; default: none"},
+		{Name: "scrub", Value: param.Times(&o.scrub),
+			Doc: "how often the disks are scanned for damaged sectors. With `fidelity: bytes`, this is the time from the end of one scrub to the " +
+				"start of the next. With `fidelity: counters`, it is how long a latent sector error stays undetected; default: no scrub"},
+		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Idle: o.idleRenew,
+			Doc: "whether an array restarts with new disks after a data loss. This applies if a fault gives the disks a time to failure " +
+				"(`life`). The mean time between losses is then the mean time to data loss (MTTDL). With `false`, the array continues with its remaining " +
+				"disks. It always continues if it serves a workload, or if it has `fidelity: bytes` and lost data during a rebuild"},
 		{Name: "estimate", Value: param.Choice(&o.estimate, "auto runs exact sampling", automatically, byRuns, exactly, bySampling), Default: "auto",
 			Idle: param.Unless(func() bool { return o.counters }, "fidelity is not counters"),
-			Doc:  "how P(loss) and mtbf(loss) are found, with counters; runs: count the losses; exact: solve the Markov chain; sampling: importance sampling; auto: count, but if the runs show too few losses, solve the chain or else sample. See nines explain rare"},
-		{Name: "machines", Value: param.Place(&o.Replicas), Default: "1", Doc: "the controller is always 1 machine"},
+			Doc: "how P(loss) and mtbf(loss) are estimated with `fidelity: counters`. `runs`: count the losses in the " +
+				"runs; `exact`: solve the Markov chain; `sampling`: use importance sampling; `auto`: count, but if there are too " +
+				"few losses, solve the chain if possible and otherwise sample. See `nines explain rare`"},
+		{Name: "machines", Value: param.Place(&o.Replicas), Default: "1", Doc: "where the controller runs; it is always one machine"},
 	}
 }
 
@@ -111,7 +140,7 @@ func (o *options) Key() string {
 // Unserved refuses loads of arrays that have no bytes.
 func (o *options) Unserved() error {
 	if o.counters {
-		return errors.New("it only counts its disks, and has no blocks to read or write: say fidelity: bytes")
+		return errors.New("the array only tracks disk failures, and has no blocks to read or write: set fidelity: bytes")
 	}
 	return nil
 }
@@ -161,13 +190,13 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 	case l.Rows < 1:
 		return "capacity", fmt.Errorf("a disk of %d B has no room for a chunk of %d B", o.capacity, l.Chunk)
 	case o.rebuildSpeed > o.diskSpeed():
-		return "rebuild", fmt.Errorf("the disks move only %d MB/s: rebuild more slowly, or raise transfer", o.diskSpeed()/1e6)
+		return "rebuild", fmt.Errorf("the rebuild cannot be faster than the disks (%d MB/s): lower `rebuild`, or raise `transfer`", o.diskSpeed()/1e6)
 	case o.capacity > math.MaxInt64/o.Components():
 		return "capacity", fmt.Errorf("%d disks of %d B have more bytes than 64 bits can count", o.Components(), o.capacity)
 	case o.Copies > 0 && l.Level != raid.Level10:
-		return "copies", fmt.Errorf("copies are those of level 10; of level 1 every disk holds one")
+		return "copies", fmt.Errorf("`copies` applies only to level 10; in level 1, every disk is a full mirror")
 	case o.Checks > 0 && l.Level != raid.ReedSolomon:
-		return "checks", fmt.Errorf("%v has as many checks as it has; only of rs they can be chosen", l.Level)
+		return "checks", fmt.Errorf("%v has a fixed number of parity chunks; `checks` applies only to level: rs", l.Level)
 	}
 	if err := l.Validate(); err != nil {
 		return "disks", err
@@ -181,9 +210,9 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 func (o *options) checkCounters() (string, error) {
 	switch {
 	case o.Components() > disksMax:
-		return "arrays", fmt.Errorf("%d disks of all arrays are too many: at most %d", o.Components(), disksMax)
+		return "arrays", fmt.Errorf("the arrays have %d disks in total: at most %d are allowed", o.Components(), disksMax)
 	case o.scrub != nil && o.latent == nil:
-		return "scrub", errors.New("a scrub finds latent errors, and there are none: say latent")
+		return "scrub", errors.New("a scrub finds latent sector errors, but none are configured: set `latent`")
 	}
 	return "", nil
 }
@@ -192,15 +221,15 @@ func (o *options) checkBytes() (string, error) {
 	l, size := o.layout(), o.requestSize()
 	switch {
 	case o.arrays != 1:
-		return "arrays", errors.New("several arrays can only be counted: say fidelity: counters, or make several systems")
+		return "arrays", errors.New("several arrays need fidelity: counters; set that, or define one system per array")
 	case o.latent != nil:
-		return "latent", errors.New("latent errors by chance can only be counted: use unreadable, the fault latent-error, or fidelity: counters")
+		return "latent", errors.New("random latent sector errors need fidelity: counters; set that, or use the key `unreadable` or the fault latent-error")
 	case l.Pieces()*l.Chunk > requestMax:
-		return "chunk", fmt.Errorf("a stripe of %d chunks of %d B: of bytes it may have %d MiB", l.Pieces(), l.Chunk, requestMax>>20)
+		return "chunk", fmt.Errorf("a stripe of %d chunks of %d B is too large: with fidelity: bytes, the limit is %d MiB", l.Pieces(), l.Chunk, requestMax>>20)
 	case o.journal && l.Pieces()*l.Chunk > journaledMost:
 		return "journal", fmt.Errorf("a journal holds stripes of up to %d MiB, not %d chunks of %d B", journaledMost>>20, l.Pieces(), l.Chunk)
 	case size < 1 || size > l.Capacity() || size > requestMax:
-		return "block", fmt.Errorf("a block of %d B: the array has %d B, and a request from 1 B to %d MiB", size, l.Capacity(), requestMax>>20)
+		return "block", fmt.Errorf("a block of %d B: it must fit in the array (%d B), and be from 1 B to %d MiB", size, l.Capacity(), requestMax>>20)
 	}
 	return "", nil
 }

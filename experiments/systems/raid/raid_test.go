@@ -197,20 +197,20 @@ func TestWhatRequestsCost(t *testing.T) {
 // A wrong array is told where and why.
 func TestWrongArrays(t *testing.T) {
 	for text, want := range map[string]string{
-		`level: "6", disks: 3`:                       "RAID-6 of 3 disks: it takes from 4 to 255",
-		`level: "5", checks: 2`:                      "only of rs they can be chosen",
+		`level: "6", disks: 3`:                       "RAID-6 of 3 disks: this level needs from 4 to 255",
+		`level: "5", checks: 2`:                      "applies only to level: rs",
 		`level: rs, checks: 8`:                       "8 checks on 8 disks",
-		`level: "5", copies: 3`:                      "copies are those of level 10",
-		`disk: hdd, rebuild: 200MB/s`:                "the disks move only 150 MB/s",
+		`level: "5", copies: 3`:                      "applies only to level 10",
+		`disk: hdd, rebuild: 200MB/s`:                "faster than the disks (150 MB/s)",
 		`rebuild: 0MB/s`:                             "must be above 0",
 		`capacity: 1KiB`:                             "has no room for a chunk",
 		`chunk: 100B`:                                "in whole sectors",
-		`arrays: 3`:                                  "several arrays can only be counted",
-		`latent: 1h`:                                 "can only be counted",
-		`fidelity: counters, scrub: 1h`:              "there are none: say latent",
+		`arrays: 3`:                                  "several arrays need fidelity: counters",
+		`latent: 1h`:                                 "errors need fidelity: counters",
+		`fidelity: counters, scrub: 1h`:              "none are configured: set `latent`",
 		`fidelity: counters, arrays: 99999`:          "at most 200000",
 		`journal: true, chunk: 4MiB`:                 "a journal holds stripes",
-		`chunk: 64MiB`:                               "it may have 256 MiB",
+		`chunk: 64MiB`:                               "the limit is 256 MiB",
 		`block: 1GiB`:                                "a block of",
 		`machines: 2`:                                "one controller",
 		`fidelity: counters, disks: 2, level: "100"`: "unknown value",
@@ -221,7 +221,7 @@ func TestWrongArrays(t *testing.T) {
 		}
 	}
 	called := "systems: {array: {kind: raid, fidelity: counters}}\nload: {u: {calls: array, open: 1/s}}\nmeasure: {to: 1s}\n"
-	if _, err := decode.File("test.yaml", []byte(called), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), "it only counts its disks") {
+	if _, err := decode.File("test.yaml", []byte(called), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), "only tracks disk failures") {
 		t.Errorf("a load on counters: %v", err)
 	}
 }

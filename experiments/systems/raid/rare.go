@@ -2,6 +2,7 @@ package raid
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -40,17 +41,18 @@ func (o *options) Rarity(s *experiments.Scenario, p *experiments.Placed, event s
 		r.Counts = c.renewed && (c.groups == 1 || c.apart())
 		return r, nil
 	case o.estimate == exactly:
-		return nil, errors.New("the exact chain needs exponential lifetimes and repairs, no delivery, no latent errors, and groups that share neither disks nor a serial repair; say estimate: sampling")
+		return nil, errors.New("the exact Markov chain needs exponential lifetimes and repair times, no delivery time, no " +
+			"latent sector errors, and redundancy groups that share neither disks nor a serial repair; set estimate: sampling")
 	}
 	m := o.mission(s)
 	m.Length = s.Window.Length()
 	wearOut(&m, wear.Life, wear.Harm.(experiments.Repaired).Repair(), o.fillTime())
 	sampler := durability.NewSampler(m)
 	if sampler == nil {
-		return nil, errors.New("importance sampling does not know this distribution")
+		return nil, errors.New("importance sampling does not support this distribution")
 	}
 	if strings.Contains(wear.Life.String(), "empirical(") {
-		r.Caveat = "disks fail only at the recorded ages, and so may fail at one instant: with few recorded failures this overstates losses, so use lifetimes() instead"
+		r.Caveat = "disks fail only at the recorded ages, so several may fail at the same instant: with few recorded failures this overstates losses, so use lifetimes() instead"
 	}
 	// Where groups share a disk, one failure may be two losses.
 	r.Counts = o.renew && int64(len(slices.Concat(m.Shape.Groups...))) == o.Disks
@@ -70,16 +72,16 @@ func (o *options) wear(s *experiments.Scenario, p *experiments.Placed) (wear *ex
 		case f.Kind.Name == "fail" && f.Target.Each && f.Life != nil && wear == nil:
 			wear = f
 		default:
-			err = errors.New("wear must be the only fault, and there is also " + f.Name)
+			err = fmt.Errorf("disk wear must be the only fault, but the scenario also has fault %q", f.Name)
 		}
 	}
 	switch {
 	case wear == nil:
 		err = errors.New("the disks have no lifetimes; add a fault such as {fail: each(disk), life: exponential(50y), repair: 1d}")
 	case !o.counters:
-		err = errors.New("that needs fidelity: counters")
+		err = errors.New("this estimate needs fidelity: counters")
 	case s.Window.From != 0:
-		err = errors.New("the measured time must begin at 0s")
+		err = errors.New("the measurement window must begin at 0s")
 	}
 	return wear, err
 }

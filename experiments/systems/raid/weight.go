@@ -37,12 +37,13 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		}
 		repair := f.Harm.(experiments.Repaired).Repair()
 		if repair.Time != nil {
-			return fmt.Sprintf("rebuild has no effect, because the repair time of %s includes the rebuild: for the wait for a new disk, say repair: {delivery: 2d}", f.Name)
+			return fmt.Sprintf("rebuild has no effect, because the repair time of fault %q includes "+
+				"the rebuild: to specify only the wait for a new disk, set repair: {delivery: 2d}", f.Name)
 		}
 		rebuilds = rebuilds || repair.Delivery != nil
 	}
 	if !rebuilds {
-		return "rebuild has no effect, because nothing is rebuilt: add spares, or give the fault a life and repair: {delivery: 2d}"
+		return "rebuild has no effect, because nothing is rebuilt: add spares, or give the fault `life` and `repair: {delivery: 2d}`"
 	}
 	return ""
 }

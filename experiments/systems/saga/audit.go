@@ -76,21 +76,21 @@ func (a *auditor) judge(o *protocol.Order) (f finding) {
 	case o.Phase == protocol.Completed:
 		return a.completed(o)
 	case o.Phase == protocol.Doing && a.Accepts:
-		return found(true, true, "was accepted, and then forgotten")
+		return found(true, true, "was accepted, and then lost by the orchestrator")
 	}
 	fate := "was undone"
 	if o.Phase != protocol.Undone {
-		fate = "was forgotten halfway"
+		fate = "was lost halfway by the orchestrator"
 	} else if !a.TwoPhase && !slices.ContainsFunc(a.Steps, func(s protocol.Step) bool { return s.Undo != nil }) {
-		fate = "was given up"
+		fate = "was abandoned"
 	}
 	for _, p := range a.pools {
 		h := a.holding(o, p)
 		for _, part := range h.parts {
 			if part.units > 0 {
-				f = f.worse(found(!p.busy, true, "%s, but its %s stays at %s", fate, shared.Noun(part.taken), part.ledger))
+				f = f.worse(found(!p.busy, true, "%s, but its %s remains in effect at %q", fate, shared.Noun(part.taken), part.ledger))
 			} else if part.units < 0 {
-				f = f.worse(found(!p.busy, false, "%s, and got more back from %s than it had taken", fate, part.ledger))
+				f = f.worse(found(!p.busy, false, "%s, and got more back from %q than it had taken", fate, part.ledger))
 			}
 		}
 		if p.busy && !h.fenced && p.awaits(o, h) {
@@ -129,7 +129,7 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 			sending = true
 			f = f.worse(found(false, true, "is being published when the run ends"))
 		case !a.seen(c) && (!p.strays || a.destinations[c] == nil):
-			f = f.worse(found(!p.strays, !p.strays, "was completed, but %s never confirmed its message", a.targets[c].system))
+			f = f.worse(found(!p.strays, !p.strays, "was completed, but %q never acknowledged its message", a.targets[c].system))
 		}
 		f = f.worse(a.stored(o, c, sending))
 	}
@@ -147,12 +147,12 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, c := range a.Publish {
-		f = f.worse(a.handedOn(o, c, "was completed, but its work"))
+		f = f.worse(a.handedOn(o, c, "was completed, but its asynchronous work"))
 	}
 	for _, step := range a.Steps {
-		f = f.worse(a.stored(o, step.Do, false)).worse(a.handedOn(o, step.Do, "was completed, but its work"))
+		f = f.worse(a.stored(o, step.Do, false)).worse(a.handedOn(o, step.Do, "was completed, but its asynchronous work"))
 		if step.Commit != nil && !progressOf(o, step.Commit).done {
-			f = f.worse(found(!progressOf(o, step.Commit).strays, true, "was completed, but its commit was forgotten, and %s keeps its lock", a.targets[step.Do].system))
+			f = f.worse(found(!progressOf(o, step.Commit).strays, true, "was completed, but its commit was lost, and %q keeps its lock", a.targets[step.Do].system))
 		}
 	}
 	return f
@@ -168,11 +168,11 @@ func (a *auditor) unseen(o *protocol.Order, step protocol.Step, fate string) fin
 	}
 	switch {
 	case do.done && !undo.done && !undo.strays:
-		return found(true, true, "%s, but its step at %s stays done", fate, system).remedied("if it changes nothing, say do: read")
+		return found(true, true, "%s, but its step at %q remains in effect", fate, system).remedied("if the step changes nothing, set do: read")
 	case (do.done || do.strays) && !undo.done:
-		return found(false, true, "%s, and its step at %s may stay done", fate, system).remedied("only a ledger behind it could tell")
+		return found(false, true, "%s, and its step at %q may remain in effect", fate, system).remedied("to find out, let that system call a ledger")
 	case do.strays:
-		return found(false, false, "%s, but an attempt of its step at %s may have come after the undo", fate, system).remedied("only a ledger behind it could tell")
+		return found(false, false, "%s, but an attempt of its step at %q may have come after the undo", fate, system).remedied("to find out, let that system call a ledger")
 	}
 	return finding{}
 }

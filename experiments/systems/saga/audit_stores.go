@@ -17,18 +17,18 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 		mayStray, unconfirmed := t.busy && progressOf(o, c).strays, underWay && !t.confirmed
 		switch {
 		case t.repeats.Least > 1:
-			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
+			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %q", t.attempts[0].verb.Name, store))
 		case t.declined || d.probabilistic && !t.confirmed:
 		case t.kept.Most == 0 && (mayStray || unconfirmed):
-			f = f.worse(found(false, true, "has not reached %s when the run ends", store))
+			f = f.worse(found(false, true, "has not reached %q when the run ends", store))
 		case t.kept.Most == 0:
-			f = f.worse(found(true, true, "was completed, but its effect is missing at %s", store))
+			f = f.worse(found(true, true, "was completed, but its effect is missing at %q", store))
 		case t.kept.Least == 0:
-			f = f.worse(found(false, true, "was completed, but %s may have lost its effect", store).remedied(t.remedy()))
+			f = f.worse(found(false, true, "was completed, but %q may have lost its effect", store).remedied(t.remedy()))
 		case t.repeats.Most > 1:
-			f = f.worse(found(false, false, "was completed, but its %s may have taken effect more than once at %s", t.attempts[0].verb.Name, store).remedied(t.remedy()))
+			f = f.worse(found(false, false, "was completed, but its %s may have taken effect more than once at %q", t.attempts[0].verb.Name, store).remedied(t.remedy()))
 		case t.repeats.Most > 0 && t.busy && progressOf(o, c).strays:
-			f = f.worse(found(false, false, "was completed, but another attempt may still reach %s when the run ends", store))
+			f = f.worse(found(false, false, "was completed, but another attempt may still reach %q when the run ends", store))
 		}
 	}
 	return f
@@ -37,9 +37,9 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 // remedy says what would settle a doubt.
 func (t *trace) remedy() string {
 	if slices.ContainsFunc(t.attempts, func(one attempt) bool { return one.unverified }) {
-		return "its kind does not say which writes it has, and a ledger would"
+		return "this kind of store does not report which writes it holds, so use a ledger to find out"
 	}
-	return "a run in which it recovers, or a ledger, could tell"
+	return "to find out, let the store recover before the run ends, or use a ledger"
 }
 
 // reverted judges a step of an order that was not completed. What it has left at a destination must
@@ -49,7 +49,7 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	owed := asked.done && do.attempts == nil && !d.probabilistic // the step was confirmed, and has not arrived
 	underWay, mayStray := do.busy || d.detached, do.busy && asked.strays
 	if mayStray || owed && underWay {
-		return found(false, true, "%s, but its step may still reach %s when the run ends", fate, store)
+		return found(false, true, "%s, but its step may still reach %q when the run ends", fate, store)
 	}
 	var undo trace
 	if step.Undo != nil {
@@ -65,9 +65,9 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	}
 	switch {
 	case do.all.Least > 0 && undo.kept.Most == 0:
-		return found(!do.busy, true, "%s, but its %s stays at %s", fate, do.attempts[0].verb.Name, store)
+		return found(!do.busy, true, "%s, but its %s remains in effect at %q", fate, do.attempts[0].verb.Name, store)
 	case do.all.Most > 0 && undo.kept.Least == 0:
-		return found(false, true, "%s, but its step may stay done at %s", fate, store).remedied(do.remedy())
+		return found(false, true, "%s, but its step may remain in effect at %q", fate, store).remedied(do.remedy())
 	case undo.repeats.Most > 0:
 		return balance(do, undo, fate, store).worse(a.unmatched(do, undo, fate))
 	}
@@ -78,9 +78,9 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 // elsewhere may make up for it there, or only keep a record.
 func (a *auditor) bypassed(o *protocol.Order, step protocol.Step, store string, do trace, fate string) finding {
 	elsewhere := a.targets[step.Undo].system != a.targets[step.Do].system || len(a.onlyOfUndo(step)) > 0
-	f := found(do.all.Least > 0 && !elsewhere, true, "%s, but its undo does not change %s", fate, store).remedied("let it, or make that call optional if the step may stay there")
+	f := found(do.all.Least > 0 && !elsewhere, true, "%s, but its undo does not change %q", fate, store).remedied("send the undo there too, or make that call optional if its effect may remain")
 	if elsewhere && do.attempts[0].verb.Name == "publish" {
-		f = found(false, false, "%s, but its undo may have overtaken its message in %s", fate, store).remedied("only a ledger or a store behind both could tell")
+		f = found(false, false, "%s, but its undo may have overtaken its message in %q", fate, store).remedied("to find out, let the step and its undo reach the same ledger or store")
 	}
 	if !a.seen(step.Do) {
 		f = f.worse(a.unseen(o, step, fate))
@@ -103,7 +103,7 @@ func (a *auditor) undoneElsewhere(o *protocol.Order, step protocol.Step, fate st
 		atRest := !t.busy && !d.detached
 		if progressOf(o, step.Undo).done && expected && t.kept.Least == 0 {
 			certain := progressOf(o, step.Do).done && t.kept.Most == 0 && atRest
-			f = f.worse(found(certain, true, "%s, but its undo was not found at %s", fate, d.systems[0]))
+			f = f.worse(found(certain, true, "%s, but its undo was not found at %q", fate, d.systems[0]))
 		}
 	}
 	return f
@@ -116,11 +116,11 @@ func (a *auditor) unmatched(do, undo trace, fate string) finding {
 		switch i := slices.IndexFunc(undo.attempts, func(u attempt) bool { return u.Least > 0 && t.meets(u) }); {
 		case t.Most == 0 || t.optional:
 		case !slices.ContainsFunc(undo.attempts, reaches):
-			return found(false, true, "%s, but a fallback took its undo past its step at %s", fate, t.system).remedied("only ledgers could tell whether that does harm")
+			return found(false, true, "%s, but because of a fallback its undo never reached %q", fate, t.system).remedied("use ledgers to find out whether that matters")
 		case i < 0:
-			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it", fate, t.system).remedied("give both calls the same key")
+			return found(false, true, "%s, but its undo leaves a key of %q as its step wrote it", fate, t.system).remedied("give both calls the same key")
 		case t.adds() && t.verb == undo.attempts[i].verb && a.run.Scenario.Verb(t.system, "decrement") != nil:
-			return found(false, true, "%s, but its undo repeats the %s at %s", fate, t.verb.Name, t.system).remedied("let it do the opposite")
+			return found(false, true, "%s, but its undo repeats the %s at %q", fate, t.verb.Name, t.system).remedied("make the undo do the opposite")
 		}
 	}
 	return finding{}
@@ -131,15 +131,15 @@ func balance(do, undo trace, fate, store string) finding {
 	done, undone := greater(do.repeats, lesser(do.all, judge.Once(true, true))), undo.repeats
 	switch {
 	case done.Least > undone.Most:
-		return found(!do.busy, true, "%s, but its step took effect more often than its undo at %s", fate, store)
+		return found(!do.busy, true, "%s, but its step took effect more often than its undo at %q", fate, store)
 	case undone.Least > max(done.Most, 1):
-		return found(!do.busy, false, "%s, and its undo took effect more often than its step at %s", fate, store)
+		return found(!do.busy, false, "%s, and its undo took effect more often than its step at %q", fate, store)
 	case done.Most == 0:
-		return found(false, false, "%s, and its undo took effect at %s although its step did not", fate, store).remedied("only a ledger could tell whether that does harm")
+		return found(false, false, "%s, and its undo took effect at %q although its step did not", fate, store).remedied("use a ledger to find out whether that matters")
 	case done.Least != undone.Most || done.Most != undone.Least:
-		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %s", fate, store).remedied(do.remedy())
+		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %q", fate, store).remedied(do.remedy())
 	case max(do.added, 1) != max(undo.added, 1):
-		return found(false, true, "%s, but its step and its undo made different numbers of changes at %s", fate, store).remedied("only a ledger could tell whether they cancel")
+		return found(false, true, "%s, but its step and its undo made different numbers of changes at %q", fate, store).remedied("use a ledger to find out whether they cancel out")
 	}
 	return finding{}
 }
@@ -158,9 +158,9 @@ func overtaking(do, undo trace, fate string) (f finding) {
 		case t.Most == 0 || t.optional || len(undos) == 0: // unmatched judges the last
 		case slices.ContainsFunc(undos, func(u attempt) bool { return u.Least > 0 && precedes(t, u) }):
 		case t.Least > 0 && !slices.ContainsFunc(undos, func(u attempt) bool { return !precedes(u, t) }):
-			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %s after the undo", fate, t.verb.Name, t.system))
+			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %q after the undo", fate, t.verb.Name, t.system))
 		default:
-			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo", fate, t.system).remedied("only a ledger or a store with a log could tell"))
+			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %q after the undo", fate, t.system).remedied("to find out, use a ledger or a store with a log"))
 		}
 	}
 	return f

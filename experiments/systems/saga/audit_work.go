@@ -37,14 +37,14 @@ func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) 
 	for _, s := range a.shortfalls(o, c) {
 		switch shown := isShown(a.run.Scenario, s.Request, s.System) && !a.sharesStore(c); {
 		case s.Fate == judge.Declined:
-			f = f.worse(found(true, true, "%s was declined at %s", subject, s.System))
+			f = f.worse(found(true, true, "%s was declined at %q", subject, s.System))
 		case s.Fate == judge.Waiting: // even if its effect is there, it may have it again
-			f = f.worse(found(false, !shown, "%s still waits at %s when the run ends", subject, s.System))
+			f = f.worse(found(false, !shown, "%s still waits at %q when the run ends", subject, s.System))
 		case shown:
 		case s.Fate == judge.Failed:
-			f = f.worse(found(true, true, "%s failed at %s", subject, s.System))
+			f = f.worse(found(true, true, "%s failed at %q", subject, s.System))
 		default:
-			f = f.worse(found(false, true, "%s was given up at %s", subject, s.System).remedied("only a ledger behind each part of it could tell whether it took effect"))
+			f = f.worse(found(false, true, "%s was abandoned at %q", subject, s.System).remedied("to find out whether it took effect, let each part of that work reach a ledger"))
 		}
 	}
 	return f
@@ -55,7 +55,7 @@ func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) 
 func (a *auditor) pending(o *protocol.Order, c *protocol.Call, fate string) finding {
 	for _, s := range a.shortfalls(o, c) {
 		if s.Fate == judge.Waiting {
-			return found(false, false, "%s, but its step still waits at %s when the run ends", fate, s.System)
+			return found(false, false, "%s, but its step still waits at %q when the run ends", fate, s.System)
 		}
 	}
 	return finding{}

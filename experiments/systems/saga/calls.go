@@ -27,13 +27,15 @@ func (c *call) Params() []param.Param {
 	around := param.Without(c.Policies.Params(), "fallback", "read-level")
 	for i := range around {
 		if around[i].Name == "timeout" {
-			around[i].Default, around[i].Doc = "1s", "time after which an attempt fails. The deadline of the user does not end it"
+			around[i].Default, around[i].Doc = "1s", "timeout for each attempt of the call. The attempt continues even after the user's deadline has passed"
 		}
 	}
 	return append([]param.Param{
-		{Name: "to", Value: param.System(&c.to), Doc: "the system that is called, if the call has a name of its own; default: the name of the call"},
-		{Name: "do", Value: param.Text(&c.verb), Doc: "what it is asked for: an operation such as reserve, or an endpoint of a service; default: write, or else its first operation"},
-		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "the key to ask for; same: that of the order; user: one key for each user"},
+		{Name: "to", Value: param.System(&c.to), Doc: "the system to call, if the call is not named after it; default: the name of the call"},
+		{Name: "do", Value: param.Text(&c.verb),
+			Doc: "what to request: an operation such as `reserve`, or an endpoint of a service; " +
+				"default: `write` if the called system supports it, otherwise its first operation"},
+		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "which data key the call uses. `same`: the key of the order; `user`: one key per user"},
 	}, around...)
 }
 
@@ -47,9 +49,12 @@ type step struct {
 func (s *step) Params() []param.Param {
 	own := s.call.Params()
 	return append(own[:2:2], append([]param.Param{
-		{Name: "undo", Value: param.MaybeGroup(&s.undo, "do"), Doc: "the compensation, with the key and the time-out of the step; default: none, so that what the step did stays"},
+		{Name: "undo", Value: param.MaybeGroup(&s.undo, "do"),
+			Doc: "the compensating call that undoes this step. It uses the step's key and " +
+				"timeout; default: none, so the step's effect remains if the order fails"},
 		{Name: "persist", Value: param.Bool(&s.persistent), Default: "false",
-			Doc: "true: never give the step up, and repeat it after the backoff until it gets a yes or a no. That suits a step that cannot be undone, and all after it; false: when its retries have failed, undo the order"},
+			Doc: "whether to retry the step indefinitely. `true`: retry with backoff until the step succeeds or is declined. This suits " +
+				"a step that cannot be undone, and all later steps; `false`: undo the order once the step's retries are exhausted"},
 	}, own[2:]...)...)
 }
 
@@ -62,8 +67,9 @@ type undo struct {
 func (u *undo) Params() []param.Param {
 	return []param.Param{
 		{Name: "do", Value: param.Text(&u.verb), Needed: true, Doc: "the operation or endpoint that undoes the step, such as refund"},
-		{Name: "to", Value: param.System(&u.to), Doc: "the system that is asked for it; default: that of the step"},
-		{Name: "attempts", Value: param.Int(&u.attempts, 1, 1000), Doc: "after so many failures the step is left as it is, and the earlier ones are undone; default: no limit"},
+		{Name: "to", Value: param.System(&u.to), Doc: "the system that receives the compensating call; default: the system that the step calls"},
+		{Name: "attempts", Value: param.Int(&u.attempts, 1, 1000),
+			Doc: "after this many failed attempts, the saga gives up compensating this step and continues with the earlier steps; default: no limit"},
 	}
 }
 
@@ -78,13 +84,13 @@ func resolve(s *experiments.Scenario, system, name string) (*ask.Verb, *ask.Endp
 	case len(offered) == 1 && name == "":
 		return offered[0].Verb, offered[0], nil
 	case offered != nil && name == "":
-		return nil, nil, fmt.Errorf("%s can be asked for %s: say which, as in do: %s", system, words.List(s.EndpointNames(system), "or"), offered[0].Name)
+		return nil, nil, fmt.Errorf("%q offers %s: choose one, as in do: %s", system, words.List(s.EndpointNames(system), "or"), offered[0].Name)
 	case offered != nil:
-		return nil, nil, fmt.Errorf("%s has no endpoint %s, only %s", system, name, words.List(s.EndpointNames(system), "and"))
+		return nil, nil, fmt.Errorf("%q has no endpoint %q, only %s", system, name, words.List(s.EndpointNames(system), "and"))
 	case name == "":
 		return s.UsualVerb(system), nil, nil
 	case s.Verb(system, name) == nil && s.Store(system) == "":
-		return nil, nil, fmt.Errorf("%w: give it an endpoint %s, or let it call a ledger", s.CannotDo(system, name), name)
+		return nil, nil, fmt.Errorf("%w: give it an endpoint %q, or let it call a ledger", s.CannotDo(system, name), name)
 	case s.Verb(system, name) == nil:
 		return nil, nil, s.CannotDo(system, name)
 	}
@@ -102,7 +108,7 @@ func (c *call) check(s *experiments.Scenario, name string, machines int64) (stri
 	}
 	verb, _, err := resolve(s, system, c.verb)
 	if err == nil && ledger.Undoes(verb) {
-		err = fmt.Errorf("%s gives back what its order has taken, so it belongs in undo", verb.Name)
+		err = fmt.Errorf("%s is a compensation, so it belongs in `undo`", verb.Name)
 	}
 	return "do", err
 }
@@ -117,7 +123,7 @@ func (t *step) check(s *experiments.Scenario, name string, machines int64) (stri
 	}
 	verb, endpoint, err := resolve(s, system, t.undo.verb)
 	if err == nil && endpoint == nil && isLedger(s, s.Store(system)) && !ledger.Undoes(verb) {
-		err = fmt.Errorf("%s takes another unit: a ledger undoes with release, refund or cancel", verb.Name)
+		err = fmt.Errorf("%s would take another unit: to compensate at a ledger, use release, refund or cancel", verb.Name)
 	}
 	return "undo", err
 }

@@ -119,7 +119,7 @@ func (b *instance) cells(o *protocol.Order, forgotten bool) []view.Cell {
 		}
 		switch {
 		case forgotten && c.Look == view.Active:
-			c = view.Cell{Look: view.Bad, Text: "?", Says: "got no answer"}
+			c = view.Cell{Look: view.Bad, Text: "?", Says: "no response"}
 		case c.Look == view.Solid && (forgotten || o.Phase == protocol.Undone):
 			c.Look, c.Says = view.Bad, "done, and never undone"
 		}
@@ -143,7 +143,7 @@ func after(c view.Cell, step *protocol.Step, e *protocol.Event) view.Cell {
 	case asked:
 		return view.Cell{Look: view.Active, Text: "…", Says: "under way"}
 	case e.Declined:
-		return view.Cell{Look: view.Bad, Text: "✗", Says: "said no"}
+		return view.Cell{Look: view.Bad, Text: "✗", Says: "step declined"}
 	case ok && e.Call == step.Do && step.Commit != nil:
 		return view.Cell{Look: view.Tentative, Text: "✓", Says: "prepared, not committed"}
 	case ok:
@@ -151,5 +151,5 @@ func after(c view.Cell, step *protocol.Step, e *protocol.Event) view.Cell {
 	case e.Outcome == ask.Fail:
 		return view.Cell{Look: view.Bad, Text: "✗", Says: "step failed"}
 	}
-	return view.Cell{Look: view.Bad, Text: "?", Says: "got no answer"}
+	return view.Cell{Look: view.Bad, Text: "?", Says: "no response"}
 }

@@ -23,35 +23,46 @@ func measuresOfSagas() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
-			Doc: "Whether each order is wholly done or wholly undone at the end of the run. A completed order must hold one unit at each ledger that its steps and messages lead to, and any other order none. " +
-				"In any other store, the writes of a completed order must survive, and one that adds, such as an append, must be there once. Those of any other order must be followed by their undo. Optional calls do not count. " +
-				"A step that leads to no store is judged by its answers, and a yes counts as done once. The run is undecided if an order or its message is still under way, if a store cannot tell what it has, if work was given up that no store would show, if an undo goes to other stores or keys than its step, or if a step without a store had no clear answer and was undone."},
+			Doc: "Checks that every order of a saga is either fully applied or fully undone at the end of the run. Optional calls are ignored.\n\n" +
+				"A completed order must hold exactly one unit at each ledger that its steps and messages reach. Any other order must hold none. " +
+				"In other stores, the writes of a completed order must survive, and a non-idempotent write, such as an append, " +
+				"must be applied exactly once. The writes of any other order must be followed by their compensation. " +
+				"A step that reaches no store is evaluated from its responses: success counts as applied once.\n\n" +
+				"The result is undecided if an order or its message is still in progress, if a store cannot tell which writes it holds, or " +
+				"if work was abandoned whose effect no store would record. It is also undecided if a compensation goes to different stores " +
+				"or keys than its step, or if a step without a store was compensated after an unknown outcome."},
 		{Name: "ends", Args: system, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: ends,
 			Label: "every order of SYSTEM ends", Example: "ends(orders)",
-			Doc: "Whether the orchestrator has finished all orders that it knows, with their messages. It is violated if, with no fault left, it has left an order alone for twice as long as time-outs and backoff allow, or has not finished one in twenty times that. " +
-				"Otherwise an unfinished order makes it undecided, and needs a longer measure.drain. A run is not judged if a fault never ends. The command hunt applies this rule to every saga."},
-		judge.LostMeasure("orders", "An order that was not declined is lost if it is not in the log at the end of the run. An orchestrator without a log loses only those that it had not finished."),
+			Doc: "Checks that the saga's orchestrator finishes every order that it knows of, including publishing " +
+				"its messages. It is violated if, after all faults have ended, an order is not worked on for twice as long as " +
+				"timeouts and backoff allow, or stays unfinished for twenty times that long. " +
+				"Any other unfinished order makes the result undecided: raise `measure.drain`. A run in which " +
+				"a fault never ends is not evaluated. `nines hunt` applies this check to every saga."},
+		judge.LostMeasure("orders", "An order is lost if it was not declined and is missing from the orchestrator's log at "+
+			"the end of the run. An orchestrator without a log (`durable: false`) loses only its unfinished orders."),
 		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck, Follow: judge.NewWork,
 			Clause: "the run left VALUE orders half done in SYSTEM WHEN", Label: "stuck orders in SYSTEM WHEN",
 			Title: "stuck orders", Example: "stuck(orders)",
-			Doc: "How many orders are half done at the end of the run: unfinished, completed without one of their effects, or not completed with an effect that stays. Give the run a measure.drain in which orders can end. " +
-				"An order belongs to the part of the run in which it began."},
+			Doc: "How many orders are left partially applied at the end of the run. Such an order is unfinished, or completed with an " +
+				"effect missing, or failed with an effect that was not undone. Set `measure.drain` to give orders time to finish. " +
+				"An order is counted in the period in which it began."},
 		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate, Follow: judge.NewWork,
 			Clause: "VALUE of the orders in SYSTEM WHEN were left half done", Label: "stuck orders in SYSTEM WHEN",
 			Title: "share of stuck orders", Example: "stuck-rate(orders)",
-			Doc: "The same as stuck, as a share of the orders."},
+			Doc: "The share of orders that are left partially applied at the end of the run. See `stuck`."},
 		{Name: "completed", Args: timed, Unit: experiments.Share, Evaluate: shareOf(func(o *protocol.Order) bool { return o.Phase == protocol.Completed }),
 			Clause: "VALUE of the orders in SYSTEM WHEN were completed", Label: "completed orders in SYSTEM WHEN",
 			Title: "completed orders", Example: "completed(orders)",
-			Doc: "The share of the orders whose steps all got a yes, whether or not the user still waited. Requests that never reached the orchestrator are no orders."},
+			Doc: "The share of orders in which every step succeeded, whether or not the user was still " +
+				"waiting. Requests that never reached the orchestrator are not counted as orders."},
 		{Name: "declined", Args: timed, Unit: experiments.Share, Evaluate: shareOf(func(o *protocol.Order) bool { return o.Declined }),
 			Clause: "VALUE of the orders in SYSTEM WHEN were declined", Label: "declined orders in SYSTEM WHEN",
 			Title: "declined orders", Example: "declined(orders)",
-			Doc: "The share of the orders of which a step got a no, such as sold out. They count as answered in the yield."},
+			Doc: "The share of orders in which a step was declined, for example because an item was sold out. Availability (`yield`) counts these orders as successful responses."},
 		{Name: "compensations", Args: timed, Unit: experiments.PerOperation, Evaluate: compensations,
 			Clause: "an order in SYSTEM WHEN needed VALUE compensations on average", Label: "compensations per order in SYSTEM WHEN",
 			Title: "compensations per order", Example: "compensations(orders)",
-			Doc: "How many steps were undone or aborted, on average over all orders. The attempts of one undo count once."},
+			Doc: "The mean number of steps per order that were compensated, or aborted in two-phase commit. Retries of the same compensation count once."},
 		{Name: "sojourn", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of an order in SYSTEM WHEN was VALUE", Label: "PERCENTILE time of an order in SYSTEM WHEN",
 			Title: "PERCENTILE time in the system", Example: "sojourn(orders, p99)",
@@ -59,7 +70,8 @@ func measuresOfSagas() []*experiments.Measure {
 		{Name: "intermediate", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(intermediates).Evaluate, Values: judge.Waited(intermediates).Values,
 			Clause: "the PERCENTILE time for which an order in SYSTEM WHEN was half done was VALUE", Label: "PERCENTILE time half done in SYSTEM WHEN",
 			Title: "PERCENTILE time half done", Example: "intermediate(orders, p99)",
-			Doc: "How long others could see an order half done: from the yes of its first step until it was completed or undone. Orders without that yes do not count. " + judge.WaitedDoc},
+			Doc: "How long an order's partial effects were visible to others: from the success of its first step " +
+				"until the order was completed or undone. Orders whose first step did not succeed are excluded. " + judge.WaitedDoc},
 	}
 }
 

@@ -25,23 +25,30 @@ type options struct {
 }
 
 func (o *options) Params() []param.Param {
-	repeats := param.Unless(o.repeats, "no call is repeated without end: there is no undo, persist, outbox or two-phase commit")
+	repeats := param.Unless(o.repeats, "no call is retried indefinitely: the saga uses no `undo`, `persist`, outbox or two-phase commit")
 	return o.Around(
-		param.Param{Name: "steps", Value: param.Systems(&o.steps), Doc: "the systems that an order needs, one after another in the order in which they are written; default: none"},
-		param.Param{Name: "publish", Value: param.Systems(&o.publish), Doc: "the systems that are told when an order is completed, such as a queue or a log. The user does not wait for them; default: none"},
+		param.Param{Name: "steps", Value: param.Systems(&o.steps), Doc: "the systems to call for each order, one after another in the sequence listed; default: none"},
+		param.Param{Name: "publish", Value: param.Systems(&o.publish),
+			Doc: "the systems that receive a message when an order is completed, such as a " +
+				"queue or a log. The user does not wait for these messages; default: none"},
 		param.Param{Name: "outbox", Value: param.Bool(&o.Outbox), Default: "true", Idle: param.Unless(func() bool { return len(o.publish) > 0 }, "nothing is published"),
-			Doc: "true: the messages of publish are written with the completed order, and a relay sends each until it is answered, in order for each key; false: they are sent from memory after that write, and given up after their retries"},
+			Doc: "whether the messages of `publish` use a transactional outbox. `true`: they are stored atomically with the " +
+				"completed order, and a relay retries each until it gets a response, preserving their sequence per key; `false`: they " +
+				"are sent from memory after the order is stored, and dropped once their retries are exhausted"},
 		param.Param{Name: "relay", Value: param.Duration(&o.Poll, 0, param.Day), Default: "100ms", Idle: param.Unless(o.relays, "there is no outbox"),
-			Doc: "how often the relay looks at the outbox; 0s: it follows the log"},
+			Doc: "how often the relay polls the outbox for messages to publish; 0s: it tails the log, and sends them immediately"},
 		param.Param{Name: "protocol", Value: param.Choice(&o.TwoPhase, "saga two-phase", false, true), Default: "saga", Idle: param.Unless(func() bool { return len(o.steps) > 0 }, "there is no step"),
-			Doc: "saga: each step takes effect at once, and is undone if a later one fails; two-phase: each step is prepared at a ledger, which locks its key until all are committed or aborted"},
+			Doc: "how the steps of an order are made atomic. `saga`: each step takes effect immediately, and is compensated if a later " +
+				"step fails; `two-phase`: each step is prepared at a ledger, which locks its key until the order commits or aborts"},
 		param.Param{Name: "durable", Value: param.Choice(&o.Volatile, "true false", false, true), Default: "true",
-			Doc: "true: each result is logged, and after a crash the orders go on; false: the orders are only in memory, as in a service that makes plain calls"},
+			Doc: "whether orders survive a crash of the orchestrator. `true`: the result of each step is logged, and orders " +
+				"resume after a crash; `false`: orders are kept only in memory, as in a service that makes plain calls"},
 		param.Param{Name: "wait", Value: param.Choice(&o.Accepts, "true false", false, true), Default: "true", Idle: param.Unless(func() bool { return len(o.steps) > 0 }, "there is no step"),
-			Doc: "true: the user is answered when the order is completed or has failed; false: as soon as it has begun"},
+			Doc: "whether the user waits for the outcome. `true`: the saga responds when the order has completed or failed; `false`: it responds as soon as the order has begun"},
 		param.Param{Name: "backoff", Value: param.Duration(&o.Backoff.Base, time.Millisecond, param.Day), Default: "1s", Idle: repeats,
-			Doc: "the first wait before an undo, a persistent step, a commit or a message of the outbox is repeated. It doubles each time, and a random part of up to a half is left out"},
-		param.Param{Name: "backoff-max", Value: param.Duration(&o.Backoff.Max, time.Millisecond, param.Day), Default: "30s", Idle: repeats, Doc: "the longest such wait"},
+			Doc: "initial backoff before retrying a compensation, a step with `persist`, a commit or an " +
+				"outbox message. It doubles with each retry, and random jitter shortens it by up to half"},
+		param.Param{Name: "backoff-max", Value: param.Duration(&o.Backoff.Max, time.Millisecond, param.Day), Default: "30s", Idle: repeats, Doc: "upper limit for the exponential `backoff` between retries"},
 	)
 }
 
@@ -55,7 +62,7 @@ func (o *options) repeats() bool {
 func (o *options) Check(s *experiments.Scenario) (string, error) {
 	askForHistories(s, s.NameOf(o))
 	if o.Backoff.Max < o.Backoff.Base {
-		return "backoff", fmt.Errorf("the first wait, %v, is longer than backoff-max, %v", o.Backoff.Base, o.Backoff.Max)
+		return "backoff", fmt.Errorf("the initial backoff, %v, is longer than backoff-max, %v", o.Backoff.Base, o.Backoff.Max)
 	}
 	o.pools = make(policies.Pools)
 	for i := range o.steps {
@@ -96,11 +103,11 @@ func (o *options) checkPrepared(s *experiments.Scenario, i int) (string, error) 
 	switch {
 	case s.System(system) == nil:
 	case !isLedger(s, s.Store(system)):
-		return "", fmt.Errorf("%s cannot prepare: two-phase commit needs a ledger, or a service that passes all requests on to one", system)
+		return "", fmt.Errorf("%q cannot prepare: two-phase commit needs a ledger, or a service that passes all requests on to one", system)
 	case slices.ContainsFunc(o.steps[:i], same):
-		return "", fmt.Errorf("an earlier step prepares the same key at %s, and an order can lock it only once", s.Store(system))
+		return "", fmt.Errorf("an earlier step prepares the same key at %q, and an order can lock it only once", s.Store(system))
 	case t.Options.undo != nil:
-		return "undo", fmt.Errorf("two-phase commit aborts its steps, and needs no undo: remove it, in a variant with undo: ~")
+		return "undo", fmt.Errorf("two-phase commit aborts its steps, so it needs no compensation: remove `undo` (in a variant, write undo: ~)")
 	}
 	return "", nil
 }
@@ -112,7 +119,8 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	text, took := o.Logged.Advice(s), time.Duration(2+3*len(o.steps))*o.Trip(s)
 	for i := range s.Loads {
 		if l := &s.Loads[i]; o.Machines() > 1 && !o.Accepts && s.Store(l.Calls) == s.NameOf(o) && took > l.Deadline {
-			return strings.TrimSpace(fmt.Sprintf("%s An order can take %v, because its machines are far apart. That is more than the deadline of %s.", text, took.Round(time.Millisecond), l.Name))
+			return strings.TrimSpace(fmt.Sprintf("%s An order can take %v, because its "+
+				"machines are far apart. That is more than the deadline of workload %q.", text, took.Round(time.Millisecond), l.Name))
 		}
 	}
 	return text

@@ -3,6 +3,7 @@ package saga
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"nines/experiments"
 	"nines/experiments/systems/internal/shared"
@@ -14,7 +15,7 @@ import (
 
 // pool is the books of a ledger behind an orchestrator, together with those of its fallbacks.
 type pool struct {
-	name    string
+	name    string               // the quoted names of its ledgers, for messages
 	calls   []*protocol.Call     // each of which must take a unit there, sooner or later
 	entries map[ask.ID][]posting // by operation of a load
 
@@ -67,7 +68,7 @@ type routes struct {
 
 func (r routes) pool(ledger string) *pool {
 	if r.pools[ledger] == nil {
-		r.pools[ledger] = &pool{name: ledger, entries: make(map[ask.ID][]posting), keyed: true}
+		r.pools[ledger] = &pool{name: strconv.Quote(ledger), entries: make(map[ask.ID][]posting), keyed: true}
 	}
 	return r.pools[ledger]
 }
@@ -82,7 +83,7 @@ func (r routes) follow(c *protocol.Call, first shared.Relay) {
 		}
 		r.walk(shared.Relay{System: end.Fallback, Asked: end.Asked}, func(spare shared.Relay) {
 			if r.pools[spare.System] == nil {
-				r.pools[spare.System], p.name = p, p.name+" and "+spare.System
+				r.pools[spare.System], p.name = p, p.name+" and "+strconv.Quote(spare.System)
 			}
 		})
 	})

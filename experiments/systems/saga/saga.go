@@ -23,15 +23,27 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "saga",
-		Doc: "An orchestrator that carries out each order in steps on other systems. If a step fails or says no, the steps before it are undone in reverse order. A step whose outcome is unknown is undone too. " +
-			"After a crash it goes on from its log, and repeats the call that was under way. All attempts of one call have the same idempotency key, which a ledger can know again. " +
-			"A user's retry finds the same order, and gets its answer. A no counts as an answer, and an order that fails as none. The checks see the true effects where a ledger or a store is behind a step.",
+		Doc: "A saga orchestrator, which runs each request (an order) as a sequence of calls (steps) to other systems. If a step fails " +
+			"or is declined, the earlier steps are undone by compensating calls, last step first. Use it to find out whether failures leave " +
+			"orders half done, such as paid but never shipped.\n\n" +
+			"A step whose outcome is unknown is compensated too. " +
+			"After a crash, the orchestrator resumes from its log and repeats the call that was in progress. All " +
+			"attempts of a call carry the same idempotency key, so a `ledger` can deduplicate them. " +
+			"A user's retry joins the existing order, and receives its response.\n\n" +
+			"For availability, a declined order counts as a successful response, and a failed order does not. If a step reaches a ledger or a store, the " +
+			"checks inspect its actual effects there.",
 		Differences: []experiments.Difference{
-			{Product: "Temporal", Text: "It retries every activity without end by default: say persist: true. It notices a dead worker by the time-out of the activity. Here the orchestrator makes the calls itself, and repeats them as soon as it leads again."},
-			{Product: "Temporal", Text: "A workflow is code, with branches, timers and parallel activities. Here the steps are a list. A failed workflow may be started again under its ID; here the retry gets the failure."},
-			{Product: "Apache Seata", Text: "Its TCC mode confirms each step and holds no lock of a database in between. A saga with undo: fenced at its ledgers comes closest. Its XA mode is protocol: two-phase."},
-			{Product: "Debezium", Text: "Its outbox relay reads the log of the database: say relay: 0s. It is a process of its own; here the relay lives and dies with the orchestrator."},
-			{Product: "Eventuate", Text: "It also has choreographed sagas, in which services answer each other's events. Here no call leads back to the orchestrator, so a step through a queue or a log is done when its message is confirmed."},
+			{Product: "Temporal", Text: "Temporal retries every activity indefinitely by default: set " +
+				"`persist: true` to match. It detects a failed worker through the activity's timeout. In the model the " +
+				"orchestrator makes the calls itself, and repeats them as soon as it has a leader again."},
+			{Product: "Temporal", Text: "A Temporal workflow is code, with branches, timers and parallel activities. In the model the steps " +
+				"are a list. Temporal can restart a failed workflow under the same ID; in the model a retry receives the original failure."},
+			{Product: "Apache Seata", Text: "Seata's TCC mode confirms each step, and holds no database lock between try and confirm. The " +
+				"closest model is a saga whose ledgers have `undo: fenced`. Seata's XA mode corresponds to `protocol: two-phase`."},
+			{Product: "Debezium", Text: "Debezium's outbox relay tails the database log: set `relay: 0s` to match. " +
+				"Debezium is a separate process; in the model the relay crashes and restarts with the orchestrator."},
+			{Product: "Eventuate", Text: "Eventuate also supports choreographed sagas, in which services react to each other's events. In the model " +
+				"nothing calls back to the orchestrator, so a step that goes through a queue or a log is complete once its message is acknowledged."},
 		},
 		Verbs:    []*ask.Verb{protocol.Place},
 		Usual:    []string{"all-or-nothing(%s)", "stuck(%s)", "completed(%s)"},

@@ -95,43 +95,43 @@ func TestUndecided(t *testing.T) {
 	for settings, want := range map[string]string{
 		noLedger + payCut:                      "may have come after the undo",
 		"faults.f={crash: orders, at: 1100ms}": "is not finished when the run ends",
-		"systems.pay={service: 1m, undo: matched}; systems.orders.steps.pay.undo=~":                                                                                 "may still reach pay",
-		"systems.front={kind: service, calls: {pay: {do: charge, wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}; systems.pay.errors=100%": "has not reached pay",
-		"faults.f={crash: warehouse, at: 1s}":                                                        "has not reached warehouse",
+		"systems.pay={service: 1m, undo: matched}; systems.orders.steps.pay.undo=~":                                                                                 `may still reach "pay"`,
+		"systems.front={kind: service, calls: {pay: {do: charge, wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}; systems.pay.errors=100%": `has not reached "pay"`,
+		"faults.f={crash: warehouse, at: 1s}":                                                        `has not reached "warehouse"`,
 		"systems.orders.outbox=false; load.users.deadline=100ms; measure={to: 1055ms, drain: 100ms}": "is being published",
 
-		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}": "was given up at plain",
+		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}": `was abandoned at "plain"`,
 
-		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: read, undo: write}; " + lastNo: "its undo was given up at plain",
+		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: read, undo: write}; " + lastNo: `its undo was abandoned at "plain"`,
 
-		"systems.plain={kind: service}; systems.jobs={kind: queue, calls: {plain: {}}}; systems.orders.steps.pay={to: jobs, do: publish, undo: ~}; faults.f={crash: plain, at: 0s}": "still waits at jobs",
+		"systems.plain={kind: service}; systems.jobs={kind: queue, calls: {plain: {}}}; systems.orders.steps.pay={to: jobs, do: publish, undo: ~}; faults.f={crash: plain, at: 0s}": `still waits at "jobs"`,
 
 		"systems.db={kind: raft}; systems.notes={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {notes: {do: write}}}}}; " +
-			"systems.orders.steps.pay={to: front, do: put, undo: drop}; " + lastNo: "its undo does not change db",
+			"systems.orders.steps.pay={to: front, do: put, undo: drop}; " + lastNo: `its undo does not change "db"`,
 
-		putDrop + "systems.plain={kind: service}; systems.orders.steps.pay.undo={to: plain, do: write}":    "its undo does not change db",
+		putDrop + "systems.plain={kind: service}; systems.orders.steps.pay.undo={to: plain, do: write}":    `its undo does not change "db"`,
 		putDrop + "systems.front.endpoints.drop.calls.db.key=user; load.users.script=[{at: 1s, order: 7}]": "give both calls the same key",
 
-		undoSends + "faults.f={crash: plain, at: 0s}": "its undo still waits at jobs",
-		twoGroups: "still waits at events",
-		twoGroups + "systems.events.groups.mail.on-failure=skip": "was given up at events",
+		undoSends + "faults.f={crash: plain, at: 0s}": `its undo still waits at "jobs"`,
+		twoGroups: `still waits at "events"`,
+		twoGroups + "systems.events.groups.mail.on-failure=skip": `was abandoned at "events"`,
 
-		twoGroups + "systems.web={kind: service, calls: {orders: {do: order, optional: true}}}; load.users={calls: web, script: [{at: 1s, write: 0}]}": "still waits at events",
+		twoGroups + "systems.web={kind: service, calls: {orders: {do: order, optional: true}}}; load.users={calls: web, script: [{at: 1s, write: 0}]}": `still waits at "events"`,
 
 		putDrop + broken + "systems.worker={kind: service, calls: {db: {do: write}, plain: {}}}; systems.jobs={kind: queue, requeue: 1h, calls: {worker: {}}}; " +
-			"systems.front.endpoints.put.calls={db: ~, jobs: {}}; systems.last.service=500ms": "its step still waits at jobs",
+			"systems.front.endpoints.put.calls={db: ~, jobs: {}}; systems.last.service=500ms": `its step still waits at "jobs"`,
 
 		counts + "systems.front.endpoints.put.calls.db.times=2":       "different numbers of changes",
 		counts + "systems.front.endpoints.drop.calls.db.do=increment": "repeats the increment",
 
-		twoKeys + broken + "systems.last.declines=0%; systems.front.endpoints.put.calls.plain.wait=false": "was given up at plain",
+		twoKeys + broken + "systems.last.declines=0%; systems.front.endpoints.put.calls.plain.wait=false": `was abandoned at "plain"`,
 
 		twoKeys + "systems.web={kind: service, calls: {orders: {do: order, optional: true}}}; load.users={calls: web, script: [{at: 1s, write: 7}]}": "give both calls the same key",
 
 		putDrop + "systems.plain={kind: service, errors: 100%, calls: {db: {}}}; systems.spare={kind: raft}; " +
-			"systems.front.endpoints.drop.calls={db: ~, plain: {do: write, fallback: spare}}": "a fallback took its undo past",
+			"systems.front.endpoints.drop.calls={db: ~, plain: {do: write, fallback: spare}}": "because of a fallback its undo never reached",
 
-		undoSends + "faults.f={crash: plain, at: 0s}; systems.front.endpoints.put.calls.plain={do: read, timeout: 50ms}; systems.plain.calls=~": "its undo still waits at jobs",
+		undoSends + "faults.f={crash: plain, at: 0s}; systems.front.endpoints.put.calls.plain={do: read, timeout: 50ms}; systems.plain.calls=~": `its undo still waits at "jobs"`,
 	} {
 		o := scenariotest.Observe(t, systems.Builtin(), oneOrder, append(split(settings), "measure.report=[all-or-nothing(orders)]")...)
 		if q := o.Scenario.Asked[0].Evaluate(o); q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, want) {
@@ -165,11 +165,11 @@ func TestWrongScenarios(t *testing.T) {
 		{"do: charge", "do: pay", "test.yaml:9:60: system \"pay\" does not support the operation pay, only reserve, release"},
 		{"undo: refund", "undo: repay", "test.yaml:9:74: system \"pay\" does not support the operation repay"},
 		{"undo: refund", "undo: {to: bank, do: refund}", `test.yaml:9:79: there is no system "bank"`},
-		{"undo: refund", "undo: charge", "charge takes another unit"},
-		{"do: charge", "do: refund", "it belongs in undo"},
+		{"undo: refund", "undo: charge", "charge would take another unit"},
+		{"do: charge", "do: refund", "it belongs in `undo`"},
 		{"events: {timeout: 1s}", "events: {do: send}", "test.yaml:10:28: system \"events\" does not support the operation send"},
 		{"steps: {stock:", "steps: {orders: {}, stock:", `"orders" calls itself`},
-		{"relay: 0s", "protocol: two-phase", "needs no undo"},
+		{"relay: 0s", "protocol: two-phase", "needs no compensation"},
 		{"relay: 0s", "machines: 65", "at most 64"},
 		{"relay: 0s", "backoff: 2s", "longer than backoff-max"},
 		{"do: charge,", "do: charge, fallback: true,", `unknown key "fallback"`},

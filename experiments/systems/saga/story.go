@@ -40,7 +40,7 @@ func (a account) tell(name string, o *protocol.Order, event int) string {
 	case e.What == protocol.Answered:
 		return fmt.Sprintf("%s at %s %s", a.asked(e.Call), a.targets[e.Call].system, ending(e))
 	case e.Phase == protocol.Doing && event > 0:
-		return name + " has forgotten it, is asked again, and begins anew"
+		return name + " has no record of it, receives a retry, and starts over"
 	case e.Phase == protocol.Doing:
 		return fmt.Sprintf("%s begins it, for item %d", name, o.Key)
 	case e.Phase == protocol.Undoing:
@@ -48,7 +48,7 @@ func (a account) tell(name string, o *protocol.Order, event int) string {
 	case e.Phase == protocol.Completed:
 		return name + " completes it"
 	}
-	return name + " closes it as not done"
+	return name + " closes it as failed"
 }
 
 func (a account) asked(c *protocol.Call) string {
@@ -61,11 +61,11 @@ func (a account) asked(c *protocol.Call) string {
 func ending(e *protocol.Event) string {
 	switch {
 	case e.Declined:
-		return "gets a no: " + cmp.Or(e.Reason, "declined")
+		return "is declined: " + cmp.Or(e.Reason, "declined")
 	case e.Outcome == ask.OK && e.Strays:
-		return "gets a yes, after an attempt without a clear answer"
+		return "succeeds, after an attempt with an unknown outcome"
 	case e.Outcome == ask.OK:
-		return "gets a yes"
+		return "succeeds"
 	case e.Outcome == ask.Fail:
 		return "fails without an effect: " + e.Reason
 	}

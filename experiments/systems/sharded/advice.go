@@ -47,10 +47,11 @@ func mean(d dist.Distribution) time.Duration { return min(shared.Mean(d), param.
 // paced warns if the steps of a schedule may not happen in their order, or may be given up.
 func (o *options) paced(l *experiments.Load, commit time.Duration) string {
 	if l.Pace > 0 && l.Pace <= commit {
-		return fmt.Sprintf("a commit takes up to %v, so the steps of %s may overtake each other. Set a longer pace.", commit.Round(time.Millisecond), l.Name)
+		return fmt.Sprintf("a commit takes up to %v, so the steps of workload %q may overtake each other. Set a longer pace.", commit.Round(time.Millisecond), l.Name)
 	}
 	if l.Longest() > o.Timeout {
-		return fmt.Sprintf("a transaction of %s lasts %v, and its locks are given up after a silence of %v. Set a longer timeout, or a shorter pace.", l.Name, l.Longest(), o.Timeout)
+		return fmt.Sprintf("a transaction of workload %q lasts %v, but its locks are "+
+			"released after %v without a statement. Set a longer timeout, or a shorter pace.", l.Name, l.Longest(), o.Timeout)
 	}
 	return ""
 }

@@ -15,11 +15,11 @@ func checkBank(s *experiments.Scenario, args experiments.Arguments) error {
 	asked := s.AskedFor(name)
 	switch o := s.System(name).Options.(*options); {
 	case !slices.Contains(asked, ask.Transfer):
-		return fmt.Errorf("nobody asks %s for transfers, as a load does with asks: {transfer: 95%%, audit: 5%%}", name)
+		return fmt.Errorf("no workload sends transfers to %q: give one asks: {transfer: 95%%, audit: 5%%}", name)
 	case slices.Contains(asked, ask.Transact):
-		return fmt.Errorf("%s is also asked for other transactions, which may change the total", name)
+		return fmt.Errorf("%q also receives other transactions, which may change the total balance", name)
 	case o.keys(s) < usedKeys(s, name):
-		return fmt.Errorf("the loads use keys beyond the %d accounts of %s, which an audit does not read", o.keys(s), name)
+		return fmt.Errorf("the workloads use keys beyond the %d accounts of %q that an audit reads", o.keys(s), name)
 	}
 	return nil
 }

@@ -13,7 +13,8 @@ import (
 )
 
 func lost() *experiments.Measure {
-	return judge.LostMeasure("writes", "A write or a transaction is lost if, at the end of the run, one of its shards lacks it. A part that is only prepared is lost if its coordinator has lost the decision.")
+	return judge.LostMeasure("writes", "A write or transaction is lost if one of its shards does not have it at the end of the "+
+		"run. If a shard has only prepared the transaction, it is lost if the coordinator has lost the commit decision.")
 }
 
 // survivingState is what the machines have left. It is empty in a run without histories.

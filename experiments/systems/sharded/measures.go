@@ -34,34 +34,42 @@ func ofTransactions() []*experiments.Measure {
 			},
 			Clause: "the system SYSTEM had VALUE CAUSE aborts WHEN", Label: "CAUSE aborts in SYSTEM WHEN",
 			Title: "CAUSE aborts", Example: "aborts(db, deadlock)",
-			Doc: "How many transactions were aborted. write-conflict: another has written its key since its snapshot. read-conflict: another has written what it read, or has voted on a key that it writes. " +
-				"deadlock and lock-timeout: it waited for a lock. timeout: its deadline passed, or a shard was silent. unavailable: a shard refused it or had lost its locks, or its coordinator stepped down. " +
-				"presumed: recovery found it without a decision. rollback: it asked for that, would overdraw an account, or is a compare-and-set that found another value; its client counts that as a success."},
+			Doc: "How many transactions were aborted, optionally for one cause. `write-conflict`: another " +
+				"transaction wrote one of the same keys after this one took its snapshot. `read-conflict`: another transaction " +
+				"wrote a key that this one read, or has voted to commit on a key that this one writes. " +
+				"`deadlock` and `lock-timeout`: the transaction was aborted while waiting for a lock. `timeout`: its deadline passed, or a " +
+				"shard did not respond. `unavailable`: a shard rejected it or had lost its locks, or its coordinator stepped down. " +
+				"`presumed`: recovery found no commit decision for it (presumed abort). `rollback`: it requested a rollback, would have " +
+				"overdrawn an account, or was a compare-and-set that found a different value. Clients count a rollback as a success."},
 		{Name: "abort-rate", Args: ofCause, Unit: experiments.Share, Whole: true, Check: checkCause, Evaluate: aborts,
 			Clause: "VALUE of the transactions of SYSTEM ended in CAUSE aborts WHEN", Label: "transactions of SYSTEM that end in CAUSE aborts WHEN",
 			Title: "transactions that end in CAUSE aborts", Example: "abort-rate(db)",
-			Doc: "The share of aborts among the transactions whose end a coordinator knows. Each attempt counts, and so do a single read or write, and the last read of a schedule. See aborts for the causes."},
+			Doc: "The share of transactions that were aborted, among those whose outcome a coordinator knows. Each attempt counts as a " +
+				"transaction, and so does a standalone read or write, including the final read of a workload's `schedule`. See `aborts` for the causes."},
 		{Name: "lock-waits", Args: plain, Unit: experiments.Count, Counts: "statements", Whole: true,
 			Evaluate: func(o *observation, args arguments) quantity {
 				return quantity{Unit: experiments.Count, Num: int64(len(waits.Values(o, args)))}
 			},
 			Clause: "VALUE statements of SYSTEM waited for a lock WHEN", Label: "statements of SYSTEM that wait for a lock WHEN",
 			Title: "statements that wait for a lock", Example: "lock-waits(db)",
-			Doc: "How many statements had to wait: writes for the lock of their key, and reads for a transaction that may have committed."},
-		times("lock-wait", "wait for a lock", waits, "How long a statement waited for a lock, among those that had to: the mean, or a percentile. A wait that ends in an abort counts too."),
-		{Name: "number", Args: []experiments.Arg{measures.System, {Name: "key", Type: experiments.ArgText, Doc: "as in a schedule: x or 17"}}, Unit: experiments.Count, Whole: true, Histories: true,
+			Doc: "How many statements had to wait for another transaction. A write waits for the lock on its " +
+				"key. A read waits for the outcome of a transaction that may already have committed."},
+		times("lock-wait", "wait for a lock", waits, "How long statements waited for a lock: the mean, or a "+
+			"percentile. Statements that did not wait are excluded. Waits that ended in an abort are included."),
+		{Name: "number", Args: []experiments.Arg{measures.System, {Name: "key", Type: experiments.ArgText, Doc: "the key, written as in a workload's `schedule`: x or 17"}}, Unit: experiments.Count, Whole: true, Histories: true,
 			Check: func(_ *experiments.Scenario, args arguments) error {
 				_, err := schedule.Key(args["key"])
 				return err
 			},
-			Evaluate: number, Clause: "the key KEY of SYSTEM held VALUE at the end", Label: "number at key KEY of SYSTEM",
+			Evaluate: number, Clause: "the key KEY of SYSTEM held VALUE at the end", Label: "final value of key KEY of SYSTEM",
 			Title: "number at key KEY", Example: "number(db, x)",
-			Doc: "The number that the last committed read of a key has found. A schedule ends with such a read. There is none if that read has missed a write that committed."},
-		{Name: "shard-load", Args: []experiments.Arg{measures.System, {Name: "shard", Type: experiments.ArgCount, Optional: true, Doc: "its number, from 1; default: the busiest"}, measures.When},
+			Doc: "The final value of a key, as returned by its last committed read. A workload's `schedule` " +
+				"ends with such a read. The measure has no value if that read missed a committed write."},
+		{Name: "shard-load", Args: []experiments.Arg{measures.System, {Name: "shard", Type: experiments.ArgCount, Optional: true, Doc: "the number of the shard, starting at 1; default: the busiest shard"}, measures.When},
 			Unit: experiments.Share, Whole: true, Check: checkShard, Evaluate: load,
 			Clause: "VALUE of the statements of SYSTEM went to one shard SHARD WHEN", Label: "statements of SYSTEM at one shard SHARD WHEN",
 			Title: "statements at one shard SHARD", Example: "shard-load(db, 2)",
-			Doc: "The share of all reads and writes of keys that arrived at one shard, or at the busiest. With n even shards it is 1/n."},
+			Doc: "The share of all reads and writes that went to the given shard, or by default to the busiest. With n evenly loaded shards it is 1/n."},
 	}
 }
 
@@ -69,27 +77,32 @@ func ofTransactions() []*experiments.Measure {
 func ofCommits() []*experiments.Measure {
 	plain := []experiments.Arg{measures.System, measures.When}
 	doubt := times("in-doubt", "time in doubt", lengths(doubts),
-		"How long a shard could neither commit nor abort a transaction, from its yes until it heard the outcome: the mean, or a percentile; p100 is the longest. It keeps its locks meanwhile. "+
+		"How long transactions were in doubt in two-phase commit: the mean, or a percentile (p100 is the longest). A transaction is in doubt from the "+
+			"moment a shard votes yes until that shard learns the outcome. Meanwhile the shard can neither commit nor abort it, and keeps its locks. "+
 			judge.WaitedDoc)
 	return []*experiments.Measure{
 		doubt,
 		times("commit-time", "time to decide a two-phase commit", lengths(func(a account) []protocol.Spell { return a.Ledger.Decisions }),
-			"The time from the first prepare until the commit is on the coordinator's disk, when the client is answered: the mean, or a percentile. Transactions on one shard do not count."),
+			"The time from the first prepare message until the commit decision is on the coordinator's disk: the mean, or a "+
+				"percentile. The coordinator responds to the client at that moment. Single-shard transactions are excluded."),
 		times("completion-time", "time to complete a two-phase commit", lengths(func(a account) []protocol.Spell { return a.Ledger.Rounds }),
-			"The time from the first prepare until all shards have acknowledged the commit: the mean, or a percentile. It leaves out transactions whose coordinator crashed meanwhile."),
+			"The time from the first prepare message until all shards have acknowledged the commit: the "+
+				"mean, or a percentile. Transactions whose coordinator crashed in between are excluded."),
 		{Name: "blocked", Args: plain, Unit: experiments.Share, Whole: true, Evaluate: blocked,
 			Clause: "a transaction of SYSTEM was in doubt without its coordinator for VALUE of the time WHEN", Label: "time in which SYSTEM has a blocked transaction WHEN",
 			Title: "time with a blocked transaction", Example: "blocked(db, during crash)",
-			Doc: "The share of the time in which some transaction is in doubt while its coordinator is down or paused. Its keys can be neither read nor written then."},
+			Doc: "The share of the time during which two-phase commit is blocked: at least one prepared transaction is waiting " +
+				"for a coordinator that is down or paused. The keys of a blocked transaction can be neither read nor written."},
 		{Name: "doubtful", Args: plain, Unit: experiments.PerOperation, Counts: "transactions", Whole: true, Evaluate: doubtful,
 			Clause: "on average VALUE transactions of SYSTEM were in doubt WHEN", Label: "transactions of SYSTEM in doubt WHEN",
 			Title: "transactions in doubt", Example: "doubtful(db, during crash)",
-			Doc: "How many transactions are in doubt at some shard, on average over time."},
+			Doc: "The number of transactions in doubt, averaged over time. A transaction is in doubt while a shard has voted yes but does not know the outcome."},
 		{Name: "forced-writes", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Whole: true, Evaluate: forced,
 			Clause: "a transaction of SYSTEM took VALUE forced writes", Label: "forced writes per transaction of SYSTEM",
 			Title: "forced writes per transaction", Example: "forced-writes(db)",
-			Doc: "How many records of a transaction had to be durable before it could go on, at its coordinator and its shards together, in the whole run. " +
-				"A record counts once, however many replicas write it, and however many others share its sync."},
+			Doc: "The mean number of forced log writes per transaction, at its coordinator and its shards together, over " +
+				"the whole run. A forced write is a record that must be on disk before the transaction can continue. " +
+				"Each record counts once, even if several replicas write it or several records share one disk sync."},
 	}
 }
 
@@ -137,7 +150,7 @@ func causes() (names []string) {
 
 func checkCause(_ *experiments.Scenario, args arguments) error {
 	if cause := args["cause"]; cause != "" && !slices.Contains(causes(), cause) {
-		return fmt.Errorf("%.40q is no cause of an abort: want %s", cause, words.List(causes(), "or"))
+		return fmt.Errorf("%.40q is not a cause of aborts: choose %s", cause, words.List(causes(), "or"))
 	}
 	return nil
 }
@@ -178,7 +191,7 @@ func number(o *observation, args arguments) quantity {
 
 func checkShard(s *experiments.Scenario, args arguments) error {
 	if shards := int64(len(s.System(args["system"]).Options.(*options).shardGroups)); args["shard"] != "" && args.Count("shard") > shards {
-		return fmt.Errorf("%s has no shard %s: its last is %d", args["system"], args["shard"], shards)
+		return fmt.Errorf("system %q has no shard %s: its last is %d", args["system"], args["shard"], shards)
 	}
 	return nil
 }

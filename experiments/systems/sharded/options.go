@@ -41,40 +41,50 @@ const (
 
 func (o *options) Params() []param.Param {
 	transacts := param.Unless(func() bool { return slices.ContainsFunc(o.asked, func(v *ask.Verb) bool { return v.Transaction }) },
-		"nobody asks for a transaction: a load does with asks: {transfer: 100%}, {list-append: 100%} or a schedule")
+		"no workload sends transactions: give one asks: {transfer: 100%}, asks: {list-append: 100%} or a schedule")
 	spans := param.Unless(func() bool { return len(o.shardGroups) > 1 }, "there is one shard")
 	return []param.Param{
 		{Name: "shards", Value: param.Places(&o.shards), Doc: "how many shards there are, by site; default: one for each machine of each site"},
 		{Name: "replicas", Value: param.Int(&o.replicas, 1, replicasMax), Default: "1",
-			Doc: "machines of each shard. Several are a Raft group. The first is at the shard's site and leads at first; the others are at the following sites, in other zones if there are any"},
-		{Name: "coordinators", Value: param.Places(&o.coordinators), Doc: "how many coordinators there are, by site. They are further machines, and each decides its own transactions; default: one at each site, and at most five"},
+			Doc: "number of replicas per shard. Several replicas form a Raft group. The first replica is at the shard's " +
+				"site and is the initial leader; the others are at the following sites, in other zones if there are any"},
+		{Name: "coordinators", Value: param.Places(&o.coordinators),
+			Doc: "number of transaction coordinators, by site. They run on machines in addition to the " +
+				"shards, and each decides its own transactions; default: one per site, up to five"},
 		{Name: "coordinator-replicas", Value: param.Int(&o.coordinatorReplicas, 1, replicasMax), Default: "1",
-			Doc: "machines of each coordinator. Several are a Raft group, whose next leader finishes what the last one has left in doubt"},
+			Doc: "number of replicas per coordinator. Several replicas form a Raft group, in which a new leader resolves the transactions that the previous leader left in doubt"},
 		{Name: "by", Value: param.Choice(&o.Ranges, "hash range", false, true), Default: "hash", Idle: spans,
-			Doc: "hash: a hash of the key chooses its shard; range: each shard has an equal range of the keys, so the most popular keys of zipf share the first"},
+			Doc: "how keys are assigned to shards. `hash`: by a hash of the key; `range`: in ranges of equal " +
+				"size, so that the most popular keys of a Zipf distribution are all on the first shard"},
 		{Name: "keys", Value: param.Int(&o.Keys, 1, keysMax),
 			Idle: param.Unless(func() bool { return o.Ranges || o.banks() }, "only ranges, transfers and audits need the number of keys"),
-			Doc:  "how many keys there are, from 0 on. Ranges divide them, the last shard has any beyond, and an audit reads them all; default: as many as the loads use"},
+			Doc: "number of keys, numbered from 0. With `by: range` they are divided among the shards, and any higher keys " +
+				"go to the last shard. An `audit` transaction reads all of them; default: as many as the workloads use"},
 		{Name: "isolation", Value: param.Choice(&o.Isolation, "read-committed snapshot serializable", protocol.ReadCommitted, protocol.Snapshot, protocol.Serializable), Default: "serializable", Idle: transacts,
-			Doc: "read-committed: each statement sees what is committed by then; snapshot: all see the beginning of the transaction, and it aborts if another has written its key since; " +
-				"serializable: one that writes also aborts if what it has read has changed. At all levels, a write locks its key until the end"},
+			Doc: "the isolation level. `read-committed`: each statement sees the latest committed data; `snapshot`: all statements see the " +
+				"data as of the start of the transaction, which aborts if it writes a key that another transaction has written since; " +
+				"`serializable`: a transaction that writes also aborts if data that it read has changed. At every level, a write locks its key until the transaction ends"},
 		{Name: "balance", Value: param.Int(&o.Balance, 0, 1e12), Default: "100", Idle: transacts,
-			Doc: "the number that each key has at first. A transfer moves 10, and rolls back if it would overdraw its account"},
-		{Name: "initial", Value: param.Ints(&o.initial, -1e12, 1e12), Idle: transacts, Doc: "other first numbers of some keys, such as {x: 10, y: 20}"},
+			Doc: "the initial value (account balance) of every key. A `transfer` transaction moves 10 between two accounts, and rolls back if it would overdraw one"},
+		{Name: "initial", Value: param.Ints(&o.initial, -1e12, 1e12), Idle: transacts, Doc: "initial values for individual keys, such as `{x: 10, y: 20}`"},
 		{Name: "recovery", Value: param.Duration(&o.Recovery, time.Millisecond, param.Day), Default: "1s",
-			Doc: "how often a coordinator asks the shards what they have in doubt, and resolves it. After a restart or an election, the first time comes at a random point of this period"},
+			Doc: "how often a coordinator polls the shards for in-doubt transactions (prepared, with unknown outcome) and " +
+				"resolves them. After a restart or an election, the first poll comes at a random time within this period"},
 		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "10s",
-			Doc: "how long a coordinator waits for a statement or a vote, and a shard for the next statement, unless the deadline comes first. A shard that has voted yes waits for ever"},
+			Doc: "how long a coordinator waits for a statement's result or a vote, and how long a shard waits for the " +
+				"next statement, unless the deadline comes first. A shard that has voted yes waits indefinitely"},
 		{Name: "lock-timeout", Value: param.Maybe(&o.lockTimeout, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
-			Doc: "how long a statement waits for a lock before its transaction aborts; 0s: not at all; default: as long as timeout and the deadline allow"},
+			Doc: "how long a statement waits for a lock before its transaction aborts; 0s: abort without waiting; default: as long as `timeout` and the deadline allow"},
 		{Name: "deadlock-timeout", Value: param.Duration(&o.DeadlockTimeout, time.Millisecond, param.Day), Default: "100ms", Idle: transacts,
-			Doc: "a statement that waits for a lock looks this often for a deadlock, on all shards. The youngest transaction in it is aborted"},
-		{Name: "service", Value: param.Times(&o.service), Doc: "how long a statement keeps the one core of its shard busy; reads that are sent together count as one; default: no time"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long a forced write takes: one sync of a disk. Records that wait for the disk together share a sync"},
-		{Name: "coordinator-disk", Value: param.Times(&o.decisions), Doc: "the same at the coordinators; default: as disk"},
+			Doc: "how often a statement that is waiting for a lock checks for a deadlock across all shards. The youngest transaction in a deadlock is aborted"},
+		{Name: "service", Value: param.Times(&o.service),
+			Doc: "CPU time per statement at a shard, which has one core. Reads that are sent together count as one statement; default: no time"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us",
+			Doc: "how long a shard takes to sync a log record to disk. Records that are waiting at the same time share one sync (group commit)"},
+		{Name: "coordinator-disk", Value: param.Times(&o.decisions), Doc: "how long a coordinator takes to sync a log record to disk; default: the same as `disk`"},
 		{Name: "election", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "150ms",
 			Idle: param.Unless(func() bool { return max(o.replicas, o.coordinatorReplicas) > 1 }, "there is no Raft group: set replicas or coordinator-replicas"),
-			Doc:  "the shortest election time-out of the Raft groups. The longest is twice that, and heartbeats are a third of it apart"},
+			Doc:  "the minimum election timeout of the Raft groups. The maximum is twice this value, and the heartbeat interval is a third of it"},
 		o.ConnectionsParam(),
 	}
 }
@@ -108,10 +118,11 @@ func (o *options) Usual(s *experiments.Scenario, name string) (texts []string) {
 // Check returns what is wrong with the parameters together.
 func (o *options) Check(*experiments.Scenario) (string, error) {
 	if l := o.Listener(); l != nil && l.Active > 0 {
-		return "connections.active", fmt.Errorf("a query runs at its coordinator, so shards would add no capacity: the key service gives each shard its work")
+		return "connections.active", fmt.Errorf("this would limit queries at the coordinator, so more " +
+			"shards would add no capacity: use the key `service` to set the CPU time at each shard")
 	}
 	if len(o.coordinatorGroups) == 0 {
-		return "coordinators", fmt.Errorf("clients need a coordinator to ask")
+		return "coordinators", fmt.Errorf("clients need at least one coordinator")
 	}
 	_, err := o.initials()
 	return "initial", err
@@ -134,7 +145,7 @@ func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (string,
 	o.asked = s.AskedFor(p.Name)
 	switch used := usedKeys(s, p.Name); {
 	case o.Keys == 0 && used > keysMax && (o.Ranges || o.banks()):
-		return "", fmt.Errorf("the keys of the loads have no end, so say how many %s has, as in keys: 1000", p.Name)
+		return "", fmt.Errorf("the workloads use an unbounded range of keys, so set how many keys %q has, as in keys: 1000", p.Name)
 	case slices.Contains(o.asked, ask.Audit) && o.keys(s) > accountsMax:
 		return "keys", fmt.Errorf("an audit would read %d accounts: at most %d", o.keys(s), accountsMax)
 	}

@@ -23,28 +23,33 @@ func rules() (all []*experiments.Measure) {
 				return judgeHistory(o, args, rule)
 			},
 			Label: rule.Name + " in SYSTEM",
-			Doc:   rule.Doc + " All attempts of all operations on the system are checked, whoever sent them. A run without a violation is no proof.",
+			Doc:   rule.Doc + " All attempts of all operations on the system are checked, whoever sent them. A run without a violation does not prove that none can occur.",
 		})
 	}
 	return append(all,
 		&experiments.Measure{Name: "bank", Args: system, Unit: experiments.Judgement, Whole: true, Histories: true, Check: checkBank, Evaluate: bank,
 			Label: "accounts of SYSTEM add up", Example: "bank(db)",
-			Doc: "Whether transfers neither make nor lose money. It looks for an audit whose total is not the first one, an overdrawn account, " +
-				"an account whose number is not what its transfers add up to, and two transfers that changed an account from the same balance. It judges what committed transactions have read."},
+			Doc: "Checks that transfers between accounts neither create nor destroy money, using the values that committed transactions read. " +
+				"The violations are an audit (a read of all accounts) whose total differs from the initial total, an overdrawn account, " +
+				"a balance that does not match the account's transfers, and two transfers that both updated an account from the same balance (a lost update)."},
 		&experiments.Measure{Name: "atomic-commit", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: atomic,
 			Label: "atomic commit in SYSTEM", Example: "atomic-commit(db)",
-			Doc: "Whether all who take part in a two-phase commit come to one outcome. At every vote and decision, it looks for a transaction that one shard or the coordinator commits while another aborts it or votes no, " +
-				"and for a commit that a shard has lost between its yes and its acknowledgement. What a disk loses later is for the other checks. To be in doubt, however long, breaks no rule."},
+			Doc: "Checks that all participants in a two-phase commit reach the same outcome. It is evaluated at every vote and decision. It " +
+				"is violated if a shard or the coordinator commits a transaction that another participant aborts or votes against, " +
+				"or if a shard loses a committed transaction between voting yes and acknowledging the commit. Data that a disk " +
+				"loses later is covered by other checks. A transaction that stays in doubt, however long, is not a violation."},
 		&experiments.Measure{Name: "resolves", Args: system, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: resolves,
 			Label: "no transaction of SYSTEM stays in doubt", Example: "resolves(db)",
-			Doc: "Whether no transaction is in doubt at the end of the run. It is violated if one has been for ten times as long as time-outs, elections and recovery need, with no fault left. " +
-				"If it has been for less, the run is undecided, and needs a longer measure.drain. A run is not judged if a fault never ends. The command hunt applies this rule to every such store."},
+			Doc: "Checks that no transaction is still in doubt (prepared, with unknown outcome) at the end of the run. It is violated if, after " +
+				"all faults have ended, a transaction stays in doubt ten times as long as timeouts, elections and recovery should take. " +
+				"After a shorter time the result is undecided: raise `measure.drain`. A run in which a fault " +
+				"never ends is not evaluated. `nines hunt` applies this check to every `sharded` system."},
 	)
 }
 
 func checkCalled(s *experiments.Scenario, args experiments.Arguments) error {
 	if !s.Called(args["system"]) {
-		return fmt.Errorf("nobody calls %s: there is nothing to judge", args["system"])
+		return fmt.Errorf("nothing calls %q, so there is nothing to check", args["system"])
 	}
 	return nil
 }

@@ -14,16 +14,20 @@ import (
 var files embed.FS
 
 var noCoordinator = &nodes.Event{Name: "coordinator-down", Noun: "period without a coordinator",
-	Doc: "a coordinator has no machine that serves, so what it has left in doubt keeps its locks. One that is only cut off does not count"}
+	Doc: "a coordinator has no working machine, so its in-doubt transactions keep their locks. A coordinator that is only isolated by a network partition does not count"}
 
 // Kind is the store with transactions over shards.
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "sharded",
-		Doc: "A store whose keys are divided among shards, with transactions over several of them. A shard is one machine or a Raft group, and so is each coordinator. " +
-			"A client asks any coordinator, which runs the statements and commits by two-phase commit with presumed abort. A transaction on one shard commits in one phase. " +
-			"A transaction that is aborted has failed, and only a retry runs it again. A read or a write by itself never meets a conflict. " +
-			"Selectors know db.shard2, db.shard2.leader, db.shard2.1 and the same for db.coordinator1.",
+		Doc: "A sharded database with distributed transactions. Keys are divided among shards, and a coordinator commits " +
+			"each transaction across them with two-phase commit. Use it to study isolation levels, lock contention and blocking after " +
+			"a coordinator failure.\n\n" +
+			"Each shard and each coordinator is one machine or a Raft group. " +
+			"A client sends its transaction to any coordinator, which runs the statements. Two-phase " +
+			"commit uses presumed abort, and a single-shard transaction commits in one phase. " +
+			"An aborted transaction counts as a failed request, and runs again only if the caller retries. A standalone read or write is never aborted by a conflict.\n\n" +
+			"Faults can target a shard (`db.shard2`), its leader (`db.shard2.leader`) or one replica (`db.shard2.1`), and likewise a coordinator (`db.coordinator1`).",
 		Differences: differences(),
 		Verbs:       protocol.Verbs,
 		Keeps:       210,
@@ -31,19 +35,30 @@ func Kind() *experiments.System {
 		Events:      []*nodes.Event{protocol.Aborted, protocol.Deadlocked, noCoordinator, host.Compacted, host.Installed},
 		Measures:    append(slices.Concat(rules(), ofTransactions(), ofCommits()), lost()),
 		Files:       files,
-		Exceptions:  []experiments.Exception{{Law: experiments.Effect, Case: "connections.active", Reason: "It is refused, because the key service gives the shards their work."}},
-		New:         func() experiments.Options { return new(options) },
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "connections.active", Reason: "This kind rejects " +
+			"`connections.active`, because the key `service` models the capacity of the shards."}},
+		New: func() experiments.Options { return new(options) },
 	}
 }
 
 func differences() []experiments.Difference {
 	return []experiments.Difference{
-		{Product: "PostgreSQL", Text: "Its repeatable read is isolation: snapshot. Its serializable aborts only where two read-write conflicts meet. Here one is enough for a transaction that writes, so more of them abort."},
-		{Product: "PostgreSQL", Text: "It has predicates, inserts and indexes, and so phantoms. Here statements name their keys, and every key exists from the start."},
-		{Product: "PostgreSQL", Text: "It looks for a deadlock after 1 s, and aborts the transaction that looks. Here deadlock-timeout is 100ms by default, and the youngest is aborted, as in Citus."},
-		{Product: "Citus", Text: "It has no snapshot across shards, and its reads pass a prepared transaction, so a total can be wrong until the recovery. Here a read waits for one that may have committed, at every level. It recovers every minute: set recovery: 60s."},
-		{Product: "CockroachDB", Text: "It keeps the decision in a shard, so that others can finish a transaction whose gateway is dead. The nearest is coordinator-replicas: 3. It moves a transaction to a later timestamp and retries by itself. Here the transaction aborts."},
-		{Product: "Spanner", Text: "It waits out the uncertainty of its clocks, and its transactions lock what they read. Here nobody waits for clocks, so strict-serializable holds only while they agree. The other levels do not depend on them."},
-		{Product: "Spanner", Text: "It splits and moves shards under load, and its clients send each statement. Here shards are fixed, and a coordinator gets the whole transaction in one request."},
+		{Product: "PostgreSQL", Text: "PostgreSQL's REPEATABLE READ corresponds to `isolation: snapshot`. Its " +
+			"SERIALIZABLE level aborts a transaction only if there are two adjacent read-write conflicts. In the model one " +
+			"conflict is enough to abort a transaction that writes, so aborts are more frequent."},
+		{Product: "PostgreSQL", Text: "PostgreSQL has predicates, inserts and indexes, so phantom reads are " +
+			"possible. In the model statements name their keys, and every key exists from the start."},
+		{Product: "PostgreSQL", Text: "PostgreSQL checks for a deadlock after 1 s, and aborts the transaction that runs the " +
+			"check. In the model `deadlock-timeout` is 100ms by default, and the youngest transaction is aborted, as in Citus."},
+		{Product: "Citus", Text: "Citus has no cross-shard snapshot, and its reads do not wait for prepared transactions, so " +
+			"a sum across shards can be wrong until recovery runs. In the model, at every isolation level, a read waits for a prepared " +
+			"transaction that may have committed. Citus runs recovery every minute: set `recovery: 60s`."},
+		{Product: "CockroachDB", Text: "CockroachDB stores the commit decision in a shard, so other nodes can finish a " +
+			"transaction whose gateway node has failed. The closest setting is `coordinator-replicas: 3`. On a conflict, CockroachDB " +
+			"moves the transaction to a later timestamp and retries automatically. In the model the transaction aborts."},
+		{Product: "Spanner", Text: "Spanner waits out its clock uncertainty (commit wait), and its transactions take read locks. The model has no " +
+			"commit wait, so `strict-serializable` holds only while the clocks agree. The other isolation levels do not depend on clocks."},
+		{Product: "Spanner", Text: "Spanner splits and moves shards under load, and its clients send each statement " +
+			"separately. In the model shards are fixed, and a coordinator receives the whole transaction in one request."},
 	}
 }

@@ -127,16 +127,16 @@ func TestReplicasAreInOtherZones(t *testing.T) {
 func TestWrongScenarios(t *testing.T) {
 	const schedule = "load.users={open: ~, keys: ~, asks: ~, schedule: "
 	for setting, want := range map[string]string{
-		"systems.db.coordinators=0":                       "need a coordinator",
+		"systems.db.coordinators=0":                       "need at least one coordinator",
 		"systems.db.shards=0":                             "has no machine",
 		"systems.db.initial=5":                            "expected a map",
 		"systems.db.initial={xy: 5}":                      `"xy" is not a key`,
 		"load.users.keys=uniform(1000000)":                "an audit would read 1000000 accounts",
-		"load.users.keys=exponential(5)":                  "have no end",
+		"load.users.keys=exponential(5)":                  "unbounded range of keys",
 		"faults.f={crash: db.shard4, at: 1s}":             "db.shard4",
 		"faults.f={crash: db.shard1.2, at: 1s}":           "db.shard1.2",
-		"measure.report=[linearizable(db)]":               "judge strict-serializable(db)",
-		`measure.report=["aborts(db, boredom)"]`:          "no cause of an abort",
+		"measure.report=[linearizable(db)]":               "use strict-serializable(db)",
+		`measure.report=["aborts(db, boredom)"]`:          "not a cause of aborts",
 		`measure.report=["shard-load(db, 4)"]`:            "its last is 3",
 		schedule + "r1(x) q1(x) c1}":                      "--set:1:56: step 2, q1(x)",
 		schedule + "r1(x) w1(x=1)}":                       "transaction 1 never ends",

@@ -11,7 +11,7 @@ import (
 // explain says how far a job is, and what holds it up. It changes nothing.
 func (m *master) explain(j *job) string {
 	if j.locating != nil {
-		return "no NameNode had said where the blocks are"
+		return "no NameNode had returned the block locations"
 	}
 	maps, reduces := &j.phases[mapping], &j.phases[reducing]
 	state := fmt.Sprintf("%d of %s", maps.done, words.Count(j.maps, "map"))
@@ -58,7 +58,7 @@ func (m *master) obstacle(j *job, late *tasks) string {
 }
 
 func (m *master) silence(p *peer) string {
-	return fmt.Sprintf("%s, which had been silent for %s of the %s after which it is lost", m.nameOf(p.index), m.since(p.heard), sim.FormatDuration(m.options.Expiry))
+	return fmt.Sprintf("%s, which had sent no heartbeat for %s (a worker is declared lost after %s)", m.nameOf(p.index), m.since(p.heard), sim.FormatDuration(m.options.Expiry))
 }
 
 func (m *master) since(t sim.Time) time.Duration {

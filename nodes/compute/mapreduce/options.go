@@ -64,10 +64,11 @@ const (
 
 // What the machines tell of themselves.
 var (
-	WorkerLost = &nodes.Event{Name: "worker-lost", Noun: "lost worker", Doc: "the master gave up a worker that was silent, had restarted, or had a dead disk"}
-	Recomputed = &nodes.Event{Name: "map-lost", Unit: "lost map outputs", Frequent: true, Doc: "the output of finished maps was lost, so that they had to run again"}
-	BackedUp   = &nodes.Event{Name: "backup", Unit: "backup attempts", Frequent: true, Doc: "the master started attempts beside ones that were still running"}
-	TaskFailed = &nodes.Event{Name: "attempt-failed", Unit: "failed attempts", Frequent: true, Doc: "attempts could not read, write, or hand over their output"}
+	WorkerLost = &nodes.Event{Name: "worker-lost", Noun: "lost worker",
+		Doc: "the master declared a worker lost, because it stopped sending heartbeats, restarted, or had a failed disk"}
+	Recomputed = &nodes.Event{Name: "map-lost", Unit: "lost map outputs", Frequent: true, Doc: "the output of finished map tasks was lost, so they had to run again"}
+	BackedUp   = &nodes.Event{Name: "backup", Unit: "backup attempts", Frequent: true, Doc: "the master started speculative attempts of tasks that were still running"}
+	TaskFailed = &nodes.Event{Name: "attempt-failed", Unit: "failed attempts", Frequent: true, Doc: "task attempts could not read their input, or could not write or deliver their output"}
 	JobFailed  = &nodes.Event{Name: "job-failed", Noun: "failed job", Doc: "the master ended a job that could not finish, or whose client had given up"}
 
 	// Events lists them.

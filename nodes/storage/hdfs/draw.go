@@ -224,13 +224,13 @@ func (c *Cluster) cells(r *blockRow, copies []copying) (cells []placed) {
 		return true
 	}
 	for _, h := range r.good {
-		says := "sound copy"
+		says := "intact replica"
 		if have[h.piece]++; s.pieces > 1 {
-			says = "sound piece (D: data, P: parity)"
+			says = "intact fragment (D: data, P: parity)"
 		}
 		put(h.node, h.piece, view.Solid, says)
 		if last := &cells[len(cells)-1]; h.serial != 0 && c.holders(r.id) != nil { // only a repair writes to the first files
-			last.Look, last.Text, last.Says = view.Striped, cmp.Or(last.Text, "+"), "made anew by a repair"
+			last.Look, last.Text, last.Says = view.Striped, cmp.Or(last.Text, "+"), "recreated by a repair"
 		}
 	}
 	for _, o := range copies {
@@ -239,7 +239,7 @@ func (c *Cluster) cells(r *blockRow, copies []copying) (cells []placed) {
 		}
 	}
 	for _, h := range r.bad {
-		says := "on a dead machine or disk"
+		says := "on a failed machine or disk"
 		if have[h.piece]++; h.state == corrupt {
 			says = "corrupt"
 		}
@@ -315,7 +315,7 @@ func (c *Cluster) DrawBlocks(d *view.Drawing) {
 		d.Grids = append(d.Grids, g)
 	}
 	if lost := c.countLost(sample); lost > 0 {
-		d.Gauges = append(d.Gauges, view.Gauge{Title: view.Label{Words: "blocks lost for good"}, Value: lost, Most: max(lost, c.truth.blocks), Bad: true})
+		d.Gauges = append(d.Gauges, view.Gauge{Title: view.Label{Words: "blocks permanently lost"}, Value: lost, Most: max(lost, c.truth.blocks), Bad: true})
 	}
 }
 

@@ -122,16 +122,17 @@ const (
 
 // What the machines tell of themselves.
 var (
-	Dead           = &nodes.Event{Name: "datanode-dead", Noun: "death notice for a DataNode", Doc: "the active NameNode declared a silent DataNode dead"}
-	Repairing      = &nodes.Event{Name: "re-replication", Doc: "the active NameNode knows of blocks that need more replicas, or other racks"}
-	Copied         = &nodes.Event{Name: "replica-made", Unit: "new replicas", Frequent: true, Doc: "replicas were stored to repair blocks"}
-	Removed        = &nodes.Event{Name: "surplus", Unit: "surplus replicas", Frequent: true, Doc: "the NameNode found more good replicas than blocks need, and had them deleted"}
-	Corrupt        = &nodes.Event{Name: "corrupt-replica", Noun: "corrupt replica", Doc: "a DataNode found that a replica does not match its checksum, or cannot be read"}
-	Recovered      = &nodes.Event{Name: "pipeline-recovery", Unit: "recovered blocks", Frequent: true, Doc: "clients finished blocks although a DataNode failed during the write"}
-	InSafeMode     = &nodes.Event{Name: "safe-mode", Noun: "period in safe mode", Doc: "a NameNode that has restarted waits for block reports, and takes no writes"}
-	Activated      = &nodes.Event{Name: "activation", Doc: "a NameNode became active after a restart or a failover"}
-	Aborted        = &nodes.Event{Name: "namenode-abort", Noun: "abort of a NameNode", Doc: "a NameNode ended itself, because no majority of the JournalNodes took its edits"}
-	Decommissioned = &nodes.Event{Name: "decommissioned", Noun: "finished decommissioning", Doc: "all blocks of a leaving DataNode have enough replicas elsewhere"}
+	Dead       = &nodes.Event{Name: "datanode-dead", Noun: "dead DataNode detection", Doc: "the active NameNode declared an unresponsive DataNode dead"}
+	Repairing  = &nodes.Event{Name: "re-replication", Doc: "the active NameNode knows of blocks that have too few replicas or are on too few racks"}
+	Copied     = &nodes.Event{Name: "replica-made", Unit: "new replicas", Frequent: true, Doc: "replicas were stored to repair blocks"}
+	Removed    = &nodes.Event{Name: "surplus", Unit: "surplus replicas", Frequent: true, Doc: "the NameNode found over-replicated blocks, and had the excess replicas deleted"}
+	Corrupt    = &nodes.Event{Name: "corrupt-replica", Noun: "corrupt replica", Doc: "a DataNode found that a replica does not match its checksum, or cannot be read"}
+	Recovered  = &nodes.Event{Name: "pipeline-recovery", Unit: "recovered blocks", Frequent: true, Doc: "clients finished blocks although a DataNode failed during the write"}
+	InSafeMode = &nodes.Event{Name: "safe-mode", Noun: "period in safe mode", Doc: "a restarted NameNode is waiting for block reports, and rejects writes"}
+	Activated  = &nodes.Event{Name: "activation", Doc: "a NameNode became active after a restart or a failover"}
+	Aborted    = &nodes.Event{Name: "namenode-abort", Noun: "abort of a NameNode",
+		Doc: "a NameNode shut itself down, because it could not write its edits to a majority of the JournalNodes"}
+	Decommissioned = &nodes.Event{Name: "decommissioned", Noun: "finished decommissioning", Doc: "all blocks of a DataNode that is being decommissioned have enough replicas elsewhere"}
 
 	// Events lists them.
 	Events = []*nodes.Event{Dead, Repairing, Copied, Removed, Corrupt, Recovered, InSafeMode, Activated, Aborted, Decommissioned}

@@ -88,10 +88,13 @@ func (o *Options) Silence() time.Duration { return o.CheckIn + o.CheckIn/10 + o.
 
 // What the broker tells of.
 var (
-	Repaired     = &nodes.Event{Name: "repair", Unit: "rebuilt pieces", Doc: "the broker has repaired a file; the amount counts the pieces that it has stored"}
-	WrittenOff   = &nodes.Event{Name: "write-off", Unit: "written-off pieces", Doc: "the grace period of an absent device is over; its pieces do not count unless it returns"}
-	BadPiece     = &nodes.Event{Name: "bad-piece", Noun: "bad piece", Unit: "bad pieces", Doc: "an audit or a repair has found a piece missing or wrong"}
-	Disqualified = &nodes.Event{Name: "disqualification", Unit: "audits of disqualified devices", Doc: "a device has failed too many audits and is out for good; the amount counts all audits and reads of repairs that it has answered"}
+	Repaired   = &nodes.Event{Name: "repair", Unit: "rebuilt pieces", Doc: "the broker repaired a file; the amount is the number of fragments (pieces) that it stored"}
+	WrittenOff = &nodes.Event{Name: "write-off", Unit: "written-off pieces",
+		Doc: "the grace period of an offline device expired; its fragments (pieces) count as missing unless it returns"}
+	BadPiece     = &nodes.Event{Name: "bad-piece", Noun: "bad piece", Unit: "bad pieces", Doc: "an audit or a repair found that a fragment (piece) of a file is missing or corrupt"}
+	Disqualified = &nodes.Event{Name: "disqualification", Unit: "audits of disqualified devices",
+		Doc: "a device failed too many audits and was permanently excluded; the amount " +
+			"is the number of audits and repair reads that it had responded to"}
 
 	// Events are all of them.
 	Events = []*nodes.Event{Repaired, WrittenOff, BadPiece, Disqualified}

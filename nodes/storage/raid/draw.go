@@ -118,7 +118,7 @@ func (p *Picture) row(columns []column, row int64) (view.Heading, []view.Cell) {
 		case absent && lost || p.spoilt(disk.place, row):
 			c.Look, c.Says, h.Bad = view.Bad, "cannot be rebuilt", true
 		case disk.Bad:
-			c.Look, c.Says = view.Bad, "on a dead disk"
+			c.Look, c.Says = view.Bad, "on a failed disk"
 		case absent:
 			c.Look, c.Says = view.Tentative, "not rebuilt yet"
 		}

@@ -60,13 +60,13 @@ func (l Layout) Validate() error {
 	least, known := disksMin[l.Level]
 	switch {
 	case !known:
-		return fmt.Errorf("there is no %v here; 0, 1, 3, 4, 5, 6, 10 and Reed–Solomon are", l.Level)
+		return fmt.Errorf("%v is not supported: choose 0, 1, 3, 4, 5, 6, 10 or Reed–Solomon", l.Level)
 	case l.Disks < least || l.Disks > 255:
-		return fmt.Errorf("%v of %d disks: it takes from %d to 255", l.Level, l.Disks, least)
+		return fmt.Errorf("%v of %d disks: this level needs from %d to 255 disks", l.Level, l.Disks, least)
 	case l.Level == Level10 && (l.Copies < 2 || l.Copies > l.Disks):
-		return fmt.Errorf("%d copies on %d disks: there can be from 2 to as many as there are disks", l.Copies, l.Disks)
+		return fmt.Errorf("%d copies on %d disks: must be from 2 to the number of disks", l.Copies, l.Disks)
 	case l.Level == ReedSolomon && (l.Checks < 1 || l.Checks >= l.Disks):
-		return fmt.Errorf("%d checks on %d disks: there can be from 1 to one less than there are disks", l.Checks, l.Disks)
+		return fmt.Errorf("%d checks on %d disks: must be at least 1 and less than the number of disks", l.Checks, l.Disks)
 	case l.Sector < 1 || l.Chunk < l.Sector || l.Chunk%l.Sector != 0 || l.Rows < 1:
 		return fmt.Errorf("%d rows of chunks of %d bytes in sectors of %d", l.Rows, l.Chunk, l.Sector)
 	}

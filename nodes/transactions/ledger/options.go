@@ -36,7 +36,7 @@ var (
 func Undoes(v *ask.Verb) bool { return slices.Index(Verbs, v)%2 == 1 }
 
 // Replays is what a ledger tells its users.
-var Replays = &nodes.Event{Name: "replayed", Unit: "replayed answers", Frequent: true, Doc: "requests came with a known idempotency key, and got the stored answer"}
+var Replays = &nodes.Event{Name: "replayed", Unit: "replayed answers", Frequent: true, Doc: "requests arrived with a known idempotency key, and received the stored response"}
 
 // Options describe a ledger. The zero value has no limit and no keys, and takes no time.
 type Options struct {

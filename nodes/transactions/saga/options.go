@@ -14,7 +14,7 @@ import (
 var Place = &ask.Verb{Name: "order", Mutates: true, Noun: "order NEW of KEY", Does: "orders KEY, as NEW"}
 
 // Resumed is what an orchestrator tells its users.
-var Resumed = &nodes.Event{Name: "resumed", Unit: "resumed orders", Noun: "resumption", Doc: "the orchestrator found unfinished orders in its log and went on with them"}
+var Resumed = &nodes.Event{Name: "resumed", Unit: "resumed orders", Noun: "resumption", Doc: "the orchestrator found unfinished orders in its log and resumed them"}
 
 // Options describe an orchestrator. The zero value completes each order as soon as it is in the log.
 type Options struct {

@@ -13,7 +13,7 @@ import (
 
 // The events that coordinators tell of.
 var (
-	Aborted    = &nodes.Event{Name: "abort", Unit: "aborted transactions", Frequent: true, Doc: "coordinators aborted transactions that had not asked for it"}
+	Aborted    = &nodes.Event{Name: "abort", Unit: "aborted transactions", Frequent: true, Doc: "coordinators aborted transactions that had not requested a rollback"}
 	Deadlocked = &nodes.Event{Name: "deadlock", Unit: "deadlocks", Frequent: true, Doc: "transactions waited for each other's locks, and the youngest was aborted"}
 )
 

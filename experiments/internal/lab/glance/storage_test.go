@@ -285,7 +285,7 @@ func TestBlocksAreLostWithTheirRack(t *testing.T) {
 		}
 		want, lost := "", amountOf(t, w, "lost(fs)")
 		if lost > 0 {
-			want = fmt.Sprintf("blocks lost for good %d/300; ", lost)
+			want = fmt.Sprintf("blocks permanently lost %d/300; ", lost)
 		}
 		if got := levelsOf(d); got != want || !copied || d.Grids[0].Rows[0].Bad != (variant == "random") {
 			t.Errorf("%s: got %q, want %q; a copy was seen: %v; rows: %v", variant, got, want, copied, d.Grids[0].Rows)
