@@ -126,8 +126,8 @@ func TestWrongEvents(t *testing.T) {
 		{"expect: ['mtbf() > 3s']\n", "but not both"},
 		{"expect: ['recovery(loss, 2s) < 3s']\n", "remove them when you measure an event"},
 		{"expect: ['recovery(left, store) < 3s']\n", "remove the system"},
-		{"expect: ['P(loss, other) = 0%']\nsystems: {store: {kind: memory}, other: {kind: register, protocol: lww}}\n", "other does not tell of loss"},
-		{"expect: ['mtbf(loss) > 3s']\nmeasure: {run: steady, to: 60s}\n", "say how long it is"},
+		{"expect: ['P(loss, other) = 0%']\nsystems: {store: {kind: memory}, other: {kind: register, protocol: lww}}\n", `system "other" does not report the event loss`},
+		{"expect: ['mtbf(loss) > 3s']\nmeasure: {run: steady, to: 60s}\n", "set its length"},
 	} {
 		_, err := decode.File("test.yaml", []byte(complete(c.text)), nil, toys())
 		if err == nil || !strings.Contains(err.Error(), c.want) {
