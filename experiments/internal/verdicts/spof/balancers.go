@@ -2,7 +2,8 @@ package spof
 
 import "nines/experiments"
 
-// balanced is an instance that can explain the losses that involve its load balancers.
+// balanced is implemented by systems with load balancers, so that the output can explain failures that
+// involve them.
 type balanced interface {
 	// DefaultBalancers tells whether it has balancers that the scenario has not placed.
 	DefaultBalancers() bool
@@ -15,7 +16,7 @@ func hasDefaultBalancers(system experiments.Built) bool {
 	return ok && b.DefaultBalancers()
 }
 
-// uncheckedIn returns the systems whose balancers send requests to a dead machine now.
+// uncheckedIn returns the systems whose load balancers currently route requests to a crashed machine.
 func uncheckedIn(w *experiments.World) (systems []string) {
 	for _, system := range w.Systems {
 		if b, ok := system.Instance.(balanced); ok && b.RoutesToDead() {

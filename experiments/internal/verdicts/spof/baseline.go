@@ -14,28 +14,35 @@ import (
 	"nines/workloads"
 )
 
-// What a warm-up may spend, in events.
+// Simulation limits of the warm-up. They are heuristics, and small because every run repeats the warm-up.
 const (
-	forTimers = 5000    // and for cold caches
-	forAgeing = 250_000 // of the values in caches
+	timerEventsMax = 5000    // events spent waiting for initial timers and cold caches
+	cacheEventsMax = 250_000 // events spent waiting for cached values to reach their steady-state age
+
+	warmUpMin      = 3 * time.Second
+	timerWarmUpMax = 30 * time.Second // initial timers are not awaited beyond this
+	warmUpMax      = 24 * time.Hour
 )
 
-// warmUp chooses the time of the loss, and how long runs are by what a second costs. A system that
-// adapts to its load must have done so: an autoscaler may leave one machine of three. Timers and
-// cold caches get time only if that is cheap, because every run pays for it again.
+// warmUp runs the stage without a failure, to choose the time of the crash and to measure what a simulated
+// second costs. Systems that adapt to their load must have finished doing so: an autoscaler may leave one
+// machine of three. If unseen is not empty, it says why the study cannot rule out a single point of
+// failure.
 func (s *Study) warmUp() (unseen string, err error) {
-	w := s.newWatch(*s.stage, 0)
+	w := s.newWorld(*s.stage, 0)
 	defer w.close()
 	e := w.world.Engine
 	scaled := e.Processed()
-	if err := w.reach(w.began.Add(max(3*time.Second, whole(min(time.Duration(s.variant.Window.From), time.Minute))))); err != nil {
+	requested := ceilSeconds(min(time.Duration(s.variant.Window.From), time.Minute))
+	if err := w.reach(w.began.Add(max(warmUpMin, requested))); err != nil {
 		return "", err
 	}
-	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, 24*time.Hour)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
-		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < forTimers {
+	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, warmUpMax)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
+		s.usuallyWaiting = p.Waiting
+		if e.Now() < sim.Time(timerWarmUpMax) && e.Processed() < timerEventsMax {
 			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
 		}
-		if e.Processed()-scaled >= forAgeing && !slices.ContainsFunc(p.Outlooks, adapts) {
+		if e.Processed()-scaled >= cacheEventsMax && !slices.ContainsFunc(p.Outlooks, adapts) {
 			return judge.Pending{}
 		}
 		return p.Pending(judge.Counting)
@@ -44,58 +51,63 @@ func (s *Study) warmUp() (unseen string, err error) {
 	if err != nil {
 		return "", err
 	}
-	if s.at = whole(time.Duration(e.Now())); pending.Cause == judge.Counting && s.Watch == 0 {
-		unseen = "even with no failure, a warm-up of " + sim.FormatDuration(s.at) + " was too short to observe " + pending.String() + "; set the observation time with --watch"
+	s.crashAt = ceilSeconds(time.Duration(e.Now()))
+	if pending.Cause == judge.Counting && s.Watch == 0 {
+		unseen = "even with no failure, a warm-up of " + sim.FormatDuration(s.crashAt) + " was too short to observe " + pending.String() + "; set the observation time with --watch"
 	}
 	early, err := w.tally(w.began, e.Now(), e.Now())
 	if err == nil {
 		err = s.delayLoads(w)
 	}
 	sent, _ := early.requests()
-	loaded := (s.at - s.scaling).Seconds()
-	return cmp.Or(s.setTimes(max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded), unseen), err
+	loaded := (s.crashAt - s.scaling).Seconds()
+	eventRate, requestRate := max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded
+	return cmp.Or(s.setTimes(eventRate, requestRate), unseen), err
 }
 
-// adapts tells whether further requests change more of a system than the age of its cached values.
-// That age changes no outcome, because a run waits until all values that hide its loss have expired.
+// adapts reports whether further requests would change a system in some way other than ageing its cached
+// values. Their age cannot change an outcome, because each run waits until all values that mask the crash
+// have expired.
 func adapts(o experiments.Outlook) bool { return o.Counting && (o.InStep == 0 || o.Metered) }
 
-// delayLoads lets the loads begin only as long before the loss as the systems remember them. Idle
-// stateless services remember just the requests under way. Their timers still get the whole warm-up.
-func (s *Study) delayLoads(warm *watch) error {
+// delayLoads saves events by starting the workloads shortly before the crash instead of at time zero. That
+// is safe only for nearly idle stateless services, whose only state is their in-flight requests. Their
+// timers still get the whole warm-up.
+func (s *Study) delayLoads(warm *trackedWorld) error {
 	const (
-		worthwhile = 2 * forTimers // events of a warm-up
-		margin     = 2             // times the slowest request
+		worthwhile = 2 * timerEventsMax // events; a cheaper warm-up is not worth shortening
+		margin     = 2                  // the workloads start this many times the slowest response time before the crash
 		grain      = 100 * time.Millisecond
 	)
 	closed := slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open == nil })
 	chosenByUser := s.Watch > 0 || s.variant.Window.From > 0
-	stateless := !closed && s.scaling == 0 && !s.defers && warm.bound() == nil && warm.driver.Idle()
-	if chosenByUser || !stateless || warm.world.Engine.Processed() < worthwhile {
+	stateless := !closed && s.scaling == 0 && !s.hasAsyncWork && warm.pooledSystems() == nil && warm.driver.Idle()
+	keepWarmUp := chosenByUser || !stateless || warm.world.Engine.Processed() < worthwhile
+	if keepWarmUp {
 		return nil
 	}
 	var slowest time.Duration
 	now := warm.world.Engine.Now()
 	err := warm.each(0, now, func(o *operation) { slowest = max(slowest, min(o.At, now).Sub(o.sent)) })
 	lead := (margin * slowest).Truncate(grain) + grain
-	if err != nil || lead >= s.at {
+	if err != nil || lead >= s.crashAt {
 		return err
 	}
 	if remembers, err := s.remembersBeyond(lead); remembers || err != nil {
 		return err
 	}
 	for i := range s.stage.Loads {
-		s.stage.Loads[i].From = sim.Time(s.at - lead)
+		s.stage.Loads[i].From = sim.Time(s.crashAt - lead)
 	}
 	return nil
 }
 
-// remembersBeyond tells whether requests may still change a system after the first part of the
-// warm-up, as they fill the window of a circuit breaker.
+// remembersBeyond reports whether requests still change the state of a system after the given initial part
+// of the warm-up, for example by filling the window of a circuit breaker.
 func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
-	w := s.newWatch(*s.stage, 0)
+	w := s.newWorld(*s.stage, 0)
 	defer w.close()
-	for at := first; at < s.at; at *= 2 {
+	for at := first; at < s.crashAt; at *= 2 {
 		if err := w.reach(sim.Time(at)); err != nil {
 			return false, err
 		}
@@ -106,72 +118,90 @@ func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
 	return false, nil
 }
 
-// setTimes takes the events and the requests of a second.
+// setTimes derives the run lengths from the baseline's events and requests per simulated second. If some
+// request type is too rare to appear even in the longest run, unseen says so.
 func (s *Study) setTimes(events, requests float64) (unseen string) {
-	s.eventRate, s.usual = events, whole(span(min(eventsUsual/events, requestsMax/10/requests)))
-	s.most = max(12*s.lag, whole(span(min(eventsMax/events, requestsMax/requests))), s.Watch+s.Watch/2)
-	s.horizon = min(s.usual, max(10*time.Second, min(whole(s.usual/100), time.Minute)))
+	// All of these are heuristics.
+	const (
+		requestsUsual          = requestsMax / 10
+		horizonMin, horizonMax = 10 * time.Second, time.Minute
+		horizonsPerRun         = 100 // the horizon exceeds horizonMin only if it is a small part of an affordable run
+		rareRequestsMin        = 15  // expected within the horizon, so that seeing none is very unlikely
+		graceDeadlines         = 6   // lets a client time out several times before it finds a live machine
+	)
+	s.eventRate = events
+	s.usualLength = ceilSeconds(fromSeconds(min(eventsUsual/events, requestsUsual/requests)))
+	affordable := ceilSeconds(fromSeconds(min(eventsMax/events, requestsMax/requests)))
+	s.maxLength = max(deadlinesPerRun*s.deadline, affordable, s.Watch+s.Watch/2)
+	s.horizon = min(s.usualLength, max(horizonMin, min(ceilSeconds(s.usualLength/horizonsPerRun), horizonMax)))
 	rarest, turns := s.rarest()
-	// A part that the baseline does not ask for up to the horizon could stop unseen.
-	if enough := whole(span(15 / rarest.perSecond)); enough <= s.most {
+	// The outage of a request class would go unnoticed if the baseline sent no such request within the horizon.
+	if enough := ceilSeconds(fromSeconds(rareRequestsMin / rarest.perSecond)); enough <= s.maxLength {
 		s.horizon = max(s.horizon, enough)
 	} else {
 		unseen = "some request types of workload " + strconv.Quote(rarest.load) + " are too rare to appear in a run"
 		s.remark(caveat.RareRequests, []string{rarest.load})
 	}
-	s.patience = max(time.Minute, 2*s.horizon, 6*s.lag, turns)
+	s.gracePeriod = max(time.Minute, 2*s.horizon, graceDeadlines*s.deadline, turns)
 	return unseen
 }
 
-// steady puts off the loss until the baseline does as well as it ever will, and returns its work
-// from then on. Long jobs look like a backlog that grows, until the first of them end.
-func (s *Study) steady() (flows, error) {
-	for w, at := s.baselines[0], s.at-s.scaling; ; at *= 2 {
+// awaitSteadyBaseline postpones the crash, doubling the warm-up, until the baseline is in a steady state: its error
+// rate no longer falls and no backlog grows. Long jobs need this, because they look like a growing backlog
+// until the first ones finish. It returns the baseline's work after that time.
+func (s *Study) awaitSteadyBaseline() (flows, error) {
+	w := s.baselines[0]
+	for at := s.crashAt - s.scaling; ; at *= 2 {
 		early, _ := w.flows(w.began.Add(at/2), w.began.Add(at))
 		late, err := w.flows(w.began.Add(at), w.began.Add(at+max(at, s.horizon)))
 		warmsUp := func(l experiments.Load) bool { return early.sum(l.Name).excess(late.sum(l.Name)) > 0 }
-		improves, grows := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon, false
+		improves := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon
+		grows := false
 		for _, f := range late.all { // in any order
-			grows = grows || f.trend >= judge.Unclear || f.offered() == 0 && !f.Untested()
+			nothingFinished := f.offered() == 0 && !f.Untested()
+			grows = grows || f.trend >= judge.Unclear || nothingFinished
 		}
-		if err != nil || grows && at > s.usual {
+		neverSteady := grows && at > s.usualLength
+		if err != nil || neverSteady {
 			return late, err
 		}
 		if !improves && !grows {
-			s.at = s.scaling + at
+			s.crashAt = s.scaling + at
 			return late, nil
 		}
 	}
 }
 
-// awaitWorstInstant puts off the loss until the calls under way would leave the most connections
-// half-open, so that the first run of a loss does not survive by luck.
+// awaitWorstInstant postpones the crash to the instant at which in-flight calls would leave the most
+// connections half-open, so that the first run does not survive by luck.
 func (s *Study) awaitWorstInstant() error {
 	const (
-		looks     = 1000 // most likely find a state that one crash in 100 meets
+		looks     = 1000 // enough samples to find a state that 1% of crashes would hit
 		grain     = 100 * time.Millisecond
-		harmful   = 0.1 // of a level: a smaller leak is not worth a longer warm-up
-		partOfRun = 10  // at most, because each run pays for the delay again
+		harmful   = 0.1 // share of the threads or connections; a smaller leak is not worth a longer warm-up
+		partOfRun = 10  // the delay is at most a tenth of an affordable run, because every run repeats it
 	)
-	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.lag); !possible {
+	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.deadline); !possible {
 		return nil
 	}
-	w := s.newWatch(*s.stage, 0)
+	w := s.newWorld(*s.stage, 0)
 	defer w.close()
-	worst, end := harmful, s.at+min(looks*grain, s.usual/partOfRun)
-	for at := s.at; at < end && worst < 1; at += grain {
+	worst, end := harmful, s.crashAt+min(looks*grain, s.usualLength/partOfRun)
+	for at := s.crashAt; at < end && worst < 1; at += grain {
 		if err := w.reach(sim.Time(at)); err != nil {
 			return err
 		}
-		if stake, _ := trial.HalfOpenStake(w.world, s.lag); stake > worst {
-			worst, s.at = stake, at
+		if stake, _ := trial.HalfOpenStake(w.world, s.deadline); stake > worst {
+			worst, s.crashAt = stake, at
 		}
 	}
 	return nil
 }
 
-// watchBaseline finds the warm-up, what is served without a loss, and what there is to lose.
-func (s *Study) watchBaseline(r *Result) (err error) {
+// measureBaseline prepares the study from a fault-free run: it chooses the time of the crash, records the
+// baseline availability in r, selects the request classes that are healthy enough to evaluate, and lists
+// the failures to simulate.
+func (s *Study) measureBaseline(r *Result) (err error) {
 	if s.bench, err = trial.NewBench(s.stage, trial.Options{Seed: s.Seed, Watch: s.Watch, Interrupted: s.Interrupted}); err != nil {
 		return err
 	}
@@ -182,28 +212,30 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 		return err
 	}
 	s.addBaseline()
-	work, err := s.steady()
+	work, err := s.awaitSteadyBaseline()
 	if err == nil {
 		err = s.awaitWorstInstant()
 	}
-	// Where a few deadlines cost more than a whole run should, or closed clients each wait for theirs,
-	// runs are long only because failures are slow. A baseline that has settled need not go along.
-	closed := s.lag > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })
-	slowToFail := 12*s.lag > s.usual || closed && work.sum("").served() >= 10*failedLeast
-	if s.baselineEnd = sim.Never; slowToFail && s.Watch == 0 {
-		s.baselineEnd = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
+	// If deadlines are long, or closed-loop clients each wait for theirs, runs are long only because
+	// requests are slow to fail. A baseline in steady state need not be simulated for as long.
+	closed := s.deadline > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })
+	slowToFail := deadlinesPerRun*s.deadline > s.usualLength || closed && work.sum("").served() >= largeSample
+	s.baselineEnd = sim.Never
+	if slowToFail && s.Watch == 0 {
+		s.baselineEnd = sim.Time(s.crashAt + s.horizon + min(s.deadline, s.horizon))
 	}
-	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.baselineEnd, sim.Time(s.at+s.horizon+s.lag)))
+	answers, other := s.baselines[0].tally(sim.Time(s.crashAt), sim.Time(s.crashAt+s.horizon), min(s.baselineEnd, sim.Time(s.crashAt+s.horizon+s.deadline)))
 	if err = cmp.Or(err, other); err != nil {
 		return err
 	}
 	sent, answered := answers.requests()
-	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(answered/sent, 0)
-	for _, p := range work.parts {
-		if why := unfit(QuoteAffected(nameParts(work.parts, []part{p})[0]), work.of(p)); why != "" {
+	r.At, r.Horizon, r.Baseline = seconds(s.crashAt), seconds(s.horizon), share(answered/sent, 0)
+	for _, p := range work.classes {
+		if why := whyUnusable(QuoteAffected(nameClasses(work.classes, []requestClass{p})[0]), work.of(p)); why != "" {
 			r.Why = why
 		} else {
-			s.parts, s.job = append(s.parts, p), max(s.job, span(work.of(p).latency()))
+			s.classes = append(s.classes, p)
+			s.jobTime = max(s.jobTime, fromSeconds(work.of(p).latency()))
 		}
 	}
 	for _, l := range s.stage.Loads {
@@ -214,26 +246,29 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 			r.Why = cmp.Or(r.Why, "workload "+strconv.Quote(l.Name)+" sent no request in "+sim.FormatDuration(s.horizon))
 		}
 	}
-	if s.parts == nil {
+	if s.classes == nil {
 		return nil
 	}
-	w := s.newWatch(*s.stage, 0)
+	w := s.newWorld(*s.stage, 0)
 	defer w.close()
-	if err := w.reach(sim.Time(s.at)); err != nil {
+	if err := w.reach(sim.Time(s.crashAt)); err != nil {
 		return err
 	}
 	r.Why = cmp.Or(r.Why, s.listLosses(w.world))
 	return nil
 }
 
+// rate is the arrival rate of one request class of a workload.
 type rate struct {
 	load      string
 	perSecond float64
 }
 
-// rarest returns the rate of the rarest part of an open load, and how long it takes until
-// all users have asked a few times. Each may have to fail before it turns elsewhere.
+// rarest returns the rate of the rarest request class among the open-loop workloads. turns is how long it
+// takes until every client has sent several requests, which matters because each client may have to fail
+// once before it switches to another machine.
 func (s *Study) rarest() (least rate, turns time.Duration) {
+	const requestsPerClient = 10 // on average, so that hardly any client has sent none
 	least.perSecond = workloads.RateMax
 	for _, l := range s.stage.Loads {
 		if l.Open == nil {
@@ -251,7 +286,7 @@ func (s *Study) rarest() (least rate, turns time.Duration) {
 				least = rate{l.Name, perSecond}
 			}
 		}
-		turns = max(turns, whole(span(10*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
+		turns = max(turns, ceilSeconds(fromSeconds(requestsPerClient*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
 	}
 	return least, turns
 }

@@ -9,13 +9,14 @@ import (
 	"nines/sim"
 )
 
-// Collapse is an overload that a provocation has brought about, and that did not end by itself.
-// That alone makes no single point of failure.
+// Collapse is a metastable failure: an overload that a stress test triggered and that did not end on its
+// own. That alone is not a single point of failure.
 type Collapse struct {
-	Stalled       string `json:"stalled"`                 // the system whose stall has set it off
+	Stalled       string `json:"stalled"`                 // the system whose pause triggered it
 	UntilReplaced bool   `json:"untilReplaced,omitempty"` // the danger ends when the lost pods are replaced
 }
 
+// collapseOf returns nil unless the stress test ended in a collapse.
 func collapseOf(p trial.Provocation) *Collapse {
 	if p.Outcome <= trial.Recovers {
 		return nil
@@ -23,30 +24,34 @@ func collapseOf(p trial.Provocation) *Collapse {
 	return &Collapse{Stalled: p.System, UntilReplaced: p.Outcome == trial.CollapsesWhileShort}
 }
 
-// Fragile returns the losses that stop no load, but after which the system can collapse.
+// Fragile returns the failures that cause no lasting outage, but leave the system at risk of overload
+// collapse.
 func (r *Result) Fragile() []*Loss {
 	return slices.DeleteFunc(slices.Clone(r.Losses), func(l *Loss) bool { return !l.Fragile() })
 }
 
-// Fragile tells whether the system can collapse after the loss, although no run has stopped a load.
+// Fragile reports whether the stress test caused a collapse after this failure, although no run without it
+// had a lasting outage.
 func (l *Loss) Fragile() bool { return l.Collapse != nil && l.Outcome != Stops }
 
-// provokeHealthy provokes the system without a loss.
-func (s *Study) provokeHealthy() (trial.Stalls, error) {
-	w := s.newWatch(*s.stage, 0)
+// stressHealthy stress-tests the fault-free system. Later stress tests use the result to pause only the
+// systems that a failure has hit or made busier.
+func (s *Study) stressHealthy() (trial.Stalls, error) {
+	w := s.newWorld(*s.stage, 0)
 	defer w.close()
-	if err := cmp.Or(w.driver.Begin(sim.Time(s.at)), w.driver.Advance(sim.Time(s.at+s.horizon))); err != nil {
+	if err := cmp.Or(w.driver.Begin(sim.Time(s.crashAt)), w.driver.Advance(sim.Time(s.crashAt+s.horizon))); err != nil {
 		return trial.Stalls{}, err
 	}
-	stalls, _, err := s.provokeWithin(w, w.driver.Provoke, trial.Stalls{})
+	stalls, _, err := s.stressWithinLimit(w, w.driver.Provoke, trial.Stalls{})
 	return stalls, err
 }
 
-// provoke provokes the state in which a run has ended. If pods were missing for a while, a second
-// run goes back to that time.
-func (p *pair) provoke() (trial.Provocation, error) {
-	const deadlines = 4 // that a stall and its recovery take at least
-	if p.eventRate*deadlines*p.lag.Seconds() > float64(p.provocationMax()) {
+// stress stress-tests the final state of the run. If pods were missing for a while and then replaced, a
+// second run also tests that weaker intermediate state. The zero result means that the test would exceed
+// the simulation limit.
+func (p *pairedRun) stress() (trial.Provocation, error) {
+	const deadlines = 4 // minimum length of a pause plus its recovery
+	if p.eventRate*deadlines*p.deadline.Seconds() > float64(p.stressEventsMax()) {
 		return trial.Provocation{}, nil
 	}
 	healthy, err := p.healthy()
@@ -55,26 +60,29 @@ func (p *pair) provoke() (trial.Provocation, error) {
 	}
 	stalls, complete := healthy.Healthy(), true
 	if p.wasShort {
-		w := p.newWatchFrom(p.loss.layout(), p.without(p.loss), 0)
-		if err = w.driver.Begin(sim.Time(p.at)); err == nil {
-			stalls, complete, err = p.provokeWithin(w, w.driver.ProvokeWhileShort, stalls)
+		w := p.newWorldFrom(p.loss.layout(), p.without(p.loss), 0)
+		if err = w.driver.Begin(sim.Time(p.crashAt)); err == nil {
+			stalls, complete, err = p.stressWithinLimit(w, w.driver.ProvokeWhileShort, stalls)
 		}
 		w.close()
 	}
 	if err == nil && complete {
-		stalls, _, err = p.provokeWithin(p.run, p.run.driver.Provoke, stalls)
+		stalls, _, err = p.stressWithinLimit(p.run, p.run.driver.Provoke, stalls)
 	}
 	return stalls.Provocation, err
 }
 
-// provocationMax returns how many events the provocation of a state may take.
-func (s *Study) provocationMax() uint64 { return s.shareOf(studyMax) / 2 }
+// stressEventsMax returns the event limit of one stress test: half that of a run.
+func (s *Study) stressEventsMax() uint64 { return s.shareOf(studyMax) / 2 }
 
-// provokeWithin makes a provocation within its allowance. One that is cut short shows nothing new.
-func (s *Study) provokeWithin(w *watch, provoke func(trial.Stalls) (trial.Stalls, error), earlier trial.Stalls) (stalls trial.Stalls, complete bool, err error) {
-	w.eventsMax = w.world.Engine.Processed() + s.provocationMax()
-	stalls, err = provoke(earlier)
-	if _, large := errors.AsType[*sim.LimitError](err); large || errors.Is(err, sim.ErrInterrupted) && w.spent() {
+// stressWithinLimit runs a stress test within the event limit. If it hits the limit, complete is false and its
+// findings are discarded, but a collapse found earlier is kept.
+func (s *Study) stressWithinLimit(w *trackedWorld, stress func(trial.Stalls) (trial.Stalls, error), earlier trial.Stalls) (stalls trial.Stalls, complete bool, err error) {
+	w.eventsMax = w.world.Engine.Processed() + s.stressEventsMax()
+	stalls, err = stress(earlier)
+	_, hitEngineLimit := errors.AsType[*sim.LimitError](err)
+	hitOwnLimit := errors.Is(err, sim.ErrInterrupted) && w.spent()
+	if hitEngineLimit || hitOwnLimit {
 		if earlier.Outcome > trial.Recovers {
 			return earlier, false, nil
 		}
@@ -83,21 +91,23 @@ func (s *Study) provokeWithin(w *watch, provoke func(trial.Stalls) (trial.Stalls
 	return stalls, true, err
 }
 
-// noteCollapses sums up the provocations of the first runs.
+// noteCollapses copies the stress test result of each first run to its Loss, and then soak-tests the
+// failures that can collapse.
 func (s *Study) noteCollapses() error {
 	var fragile []*Loss
 	for _, l := range s.losses {
-		if l.Runs == 0 || l.trials[0].provocation == nil {
+		if l.Runs == 0 || l.trials[0].stressResult == nil {
 			continue
 		}
-		found := *l.trials[0].provocation
-		if l.Collapse, l.Unprovoked = collapseOf(found), found.Outcome == trial.Unprovoked; l.Fragile() {
+		found := *l.trials[0].stressResult
+		l.Collapse, l.Unprovoked = collapseOf(found), found.Outcome == trial.Unprovoked
+		if l.Fragile() {
 			fragile = append(fragile, l)
 		}
 		if !l.Unprovoked {
-			healthy, _ := s.healthy() // its error would have been that of the run
-			s.begun.Collapse = collapseOf(healthy.Provocation)
+			healthy, _ := s.healthy() // cached; an error would already have failed the run
+			s.baseResult.Collapse = collapseOf(healthy.Provocation)
 		}
 	}
-	return s.watchFragile(fragile)
+	return s.soakFragile(fragile)
 }

@@ -15,17 +15,17 @@ import (
 	"nines/sim"
 )
 
-// Gathered says that a loss comes after earlier ones, which have been repaired, but have left all
-// pods of some deployments on its target, or more than its share.
+// Gathered describes the history before a failure: earlier outages, since repaired, have moved all pods of
+// some deployments to its target, or more than an even share of them.
 type Gathered struct {
-	After    []string            `json:"after"`              // the nodes and sites that were away, one after another
-	Crowding *placement.Crowding `json:"crowding,omitempty"` // unless the target has all pods of a deployment
+	After    []string            `json:"after"`              // the nodes and sites that were down, in order
+	Crowding *placement.Crowding `json:"crowding,omitempty"` // nil if the target has all pods of a deployment
 
-	layout modes.Layout
-	away   time.Duration // each of them, and as long again until the next
+	layout modes.Layout  // the resulting placement of the pods
+	away   time.Duration // length of each earlier outage, and of the gap after it
 }
 
-// listGatherings adds the losses of the nodes and sites on which pods can gather.
+// listGatherings adds a failure for each node and site on which earlier outages can concentrate pods.
 func (s *Study) listGatherings(w *experiments.World) {
 	for _, g := range placement.Survey(w, nil).Gatherings(s.stage.Knows) {
 		l := &Loss{Target: g.On, AllPodsOf: g.Deployments, Gathered: &Gathered{g.After, g.Crowding, g.Layout, g.Away}}
@@ -40,7 +40,7 @@ func (s *Study) listGatherings(w *experiments.World) {
 	}
 }
 
-// layout returns where the pods are before a loss; nil: where they begin.
+// layout returns the placement of the pods before the crash, or nil for their initial placement.
 func (l *Loss) layout() modes.Layout {
 	if l.Gathered == nil {
 		return nil
@@ -48,8 +48,9 @@ func (l *Loss) layout() modes.Layout {
 	return l.Gathered.layout
 }
 
-// noteAllPods marks the single losses that take every pod of a deployment, where the pods are now.
-// One that no load reaches is left out: a scheduler must often run only once.
+// noteAllPods marks the machine and site failures that take down every pod of a deployment in the current
+// placement. Deployments that no workload reaches are ignored: a scheduler, for example, is often a
+// singleton on purpose.
 func (s *Study) noteAllPods(w *experiments.World) {
 	unreached := s.remarks.Only(caveat.Unreached).Parts()
 	for _, l := range s.losses {
@@ -66,7 +67,8 @@ func (s *Study) noteAllPods(w *experiments.World) {
 	}
 }
 
-// losesAllPods tells whether a system runs only in some processes, and could also run elsewhere.
+// losesAllPods reports whether all running pods of a system are among the lost processes, while a slot
+// remains in which a replacement could start.
 func losesAllPods(w *experiments.World, system experiments.Instance, lost []nodes.ID) bool {
 	elastic, ok := system.(experiments.Elastic)
 	if !ok {
@@ -78,8 +80,8 @@ func losesAllPods(w *experiments.World, system experiments.Instance, lost []node
 	return slices.ContainsFunc(slots, isUp) && len(left) > 0 && !slices.ContainsFunc(left, isUp)
 }
 
-// PodLosses returns those that take every pod of a deployment, and stop no load for good. So they
-// are no single points of failure, whether the pods have gathered or there is only one.
+// PodLosses returns the failures that take down every pod of a deployment but cause no lasting outage.
+// They are not single points of failure, but deserve a warning.
 func (r *Result) PodLosses() (found []*Loss) {
 	for _, l := range r.Losses {
 		if l.AllPodsOf != nil && l.Outcome.survives() {
@@ -89,17 +91,17 @@ func (r *Result) PodLosses() (found []*Loss) {
 	return found
 }
 
-// Prelude returns the changes of Scenario that let the pods gather before a loss in a plain run,
-// and by how much they delay it. Most losses need none.
+// Prelude returns the changes to Scenario that replay the earlier outages of l.Gathered in a plain run,
+// and by how much they delay the crash. Most failures need none.
 func (s *Study) Prelude(l *Loss) (changes []document.Entry, delay time.Duration) {
 	if l.Gathered == nil {
 		return nil, 0
 	}
 	text := func(key, value string) document.Entry { return document.NewEntry(key, document.NewText(value)) }
 	for i, target := range l.Gathered.After {
-		fault := document.NewMap(text("crash", target), text("at", sim.FormatDuration(s.at+delay)), text("for", sim.FormatDuration(l.Gathered.away)))
+		fault := document.NewMap(text("crash", target), text("at", sim.FormatDuration(s.crashAt+delay)), text("for", sim.FormatDuration(l.Gathered.away)))
 		changes = append(changes, document.NewEntry(fmt.Sprint("faults.earlier-", i+1), fault))
 		delay += 2 * l.Gathered.away
 	}
-	return append(changes, text("faults."+FaultName+".at", sim.FormatDuration(s.at+delay))), delay
+	return append(changes, text("faults."+FaultName+".at", sim.FormatDuration(s.crashAt+delay))), delay
 }

@@ -9,31 +9,35 @@ import (
 	"nines/sim/words"
 )
 
-// An outage that ends by itself is no single point, but its users would not call it harmless.
+// A temporary outage is not a single point of failure, but it gets a warning if at least this share of
+// the requests fails and recovery takes at least this long.
 const (
 	outageHarmMin    = 0.9
 	outageSecondsMin = 60
 )
 
-// LoadHarm is what a loss does to one load. Each load is judged by itself, because in a sum a busy
-// one hides the outage of a quiet one.
+// nearOutageShare is the error rate above which another seed might cross judge.StoppingShare (a heuristic).
+const nearOutageShare = 0.75
+
+// LoadHarm is the impact of a failure on one workload. Each workload is evaluated separately, because in a
+// total a busy workload would hide the outage of a small one.
 type LoadHarm struct {
 	Load        string       `json:"load"`
 	Harm        Harm         `json:"harm"`
 	Unfulfilled *Harm        `json:"unfulfilled,omitempty"`
-	Recovered   stats.Number `json:"recovered,omitempty"` // in its slowest run; 0 if it came to no harm, or to lasting harm
+	Recovered   stats.Number `json:"recovered,omitempty"` // seconds, in the slowest run; 0 if unaffected or never recovered
 }
 
-// Cost returns the harm to the answers or to the work, whichever is greater.
+// Cost returns the share of responses lost or of work left incomplete, whichever is greater.
 func (h LoadHarm) Cost() Harm { return *cmp.Or(h.Unfulfilled, &h.Harm) }
 
-// LoadYield is the share of a load's requests that the baseline answers in time.
+// LoadYield is the availability of a workload in the baseline.
 type LoadYield struct {
 	Load  string       `json:"load"`
 	Yield stats.Number `json:"yield"`
 }
 
-// perLoad returns the harm to each load. The only load of a scenario has no name here.
+// perLoad returns the impact on each workload. If the scenario has only one, its name is empty.
 func (l *Loss) perLoad() []LoadHarm {
 	if len(l.Loads) > 0 {
 		return l.Loads
@@ -41,12 +45,12 @@ func (l *Loss) perLoad() []LoadHarm {
 	return []LoadHarm{{Harm: l.Harm, Unfulfilled: l.Unfulfilled, Recovered: l.Recovered}}
 }
 
-// WorstLoad returns the load that loses the greatest share.
+// WorstLoad returns the workload that loses the greatest share of its requests.
 func (l *Loss) WorstLoad() LoadHarm {
 	return slices.MaxFunc(l.perLoad(), func(a, b LoadHarm) int { return cmp.Compare(a.Cost().Value, b.Cost().Value) })
 }
 
-// Outages returns the loads that lose nearly all requests for a minute or more, and then recover.
+// Outages returns the workloads that lose nearly all requests for a minute or more, and then recover.
 func (l *Loss) Outages() (loads []LoadHarm) {
 	for _, h := range l.perLoad() {
 		if h.Harm.Value >= outageHarmMin && h.Recovered >= outageSecondsMin {
@@ -56,9 +60,10 @@ func (l *Loss) Outages() (loads []LoadHarm) {
 	return loads
 }
 
-// loadsLeftBy returns the loads by which a loss is judged.
-func (s *Study) loadsLeftBy(l *Loss) (loads []string) {
-	for _, p := range s.parts {
+// evaluatedLoads returns the workloads by which a failure is evaluated: those that are healthy in the
+// baseline and not located at the failed site.
+func (s *Study) evaluatedLoads(l *Loss) (loads []string) {
+	for _, p := range s.classes {
 		if !slices.Contains(l.Along, p.load) {
 			loads = words.Once(loads, p.load)
 		}
@@ -66,24 +71,26 @@ func (s *Study) loadsLeftBy(l *Loss) (loads []string) {
 	return loads
 }
 
-// loadCost is what one run has cost a load.
+// loadCost is the impact of a failure on one workload in one run.
 type loadCost struct {
 	load          string
-	answers, work cost
-	recovered     stats.Number
+	answers, work cost         // counting only responses, and including asynchronous work
+	recovered     stats.Number // seconds from the crash to recovery
 }
 
-// cost counts requests up to the horizon: that the loss has cost, and that the baseline served.
+// cost counts the requests within the horizon that were lost to the failure, and those that the baseline
+// served.
 type cost struct{ lost, served float64 }
 
 func (c cost) plus(other cost) cost { return cost{c.lost + other.lost, c.served + other.served} }
 
-// account completes a trial whose run is over by what the loss has cost each load.
-func (p *pair) account(t *sample) {
-	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil)
-	t.doubtful = barelyHarmless || t.Outcome == Degrades && t.Failing > 0.75
+// account records in t how many requests each workload lost. The run must have ended.
+func (p *pairedRun) account(t *sample) {
+	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.pooledSystems() != nil)
+	nearlyStopped := t.Outcome == Degrades && t.Failing > nearOutageShare
+	t.uncertain = barelyHarmless || nearlyStopped
 	runs, baselines := p.tallies(0, p.horizon)
-	for _, load := range p.loadsLeftBy(p.loss) {
+	for _, load := range p.evaluatedLoads(p.loss) {
 		run, baseline := runs[load], baselines[load]
 		c := loadCost{
 			load:    load,
@@ -91,7 +98,7 @@ func (p *pair) account(t *sample) {
 			work:    cost{baseline.served() - run.served(), baseline.served()},
 		}
 		if p.endsWell(t, load) {
-			c.work.lost = run.failed() - baseline.failed() // what waits is only delayed
+			c.work.lost = run.failed() - baseline.failed() // queued work is delayed, not lost
 		}
 		t.loads = append(t.loads, c)
 	}
@@ -100,20 +107,21 @@ func (p *pair) account(t *sample) {
 	}
 }
 
-// endsWell tells whether a load is known to be served as usual at the end of the run.
-func (p *pair) endsWell(t *sample, load string) bool {
+// endsWell reports whether a workload is known to be served normally at the end of the run.
+func (p *pairedRun) endsWell(t *sample, load string) bool {
 	return t.Outcome == Harmless || t.Outcome == Degrades && !slices.Contains(p.seen.failingLoads, load)
 }
 
-// accountRecovery finds the loads that failed for a while. If there is one, a run that ends
-// Harmless becomes one that Recovers.
-func (p *pair) accountRecovery(t *sample) {
+// accountRecovery records the recovery time of each workload that had significantly more errors than the
+// baseline. If there is such a workload, the outcome Harmless becomes Recovers. Otherwise it prepares
+// t.ifSignificant, in case several runs together show an impact.
+func (p *pairedRun) accountRecovery(t *sample) {
 	runs, baselines := p.tallies(0, p.length())
 	var certain, possible []stats.Number // times of recovery
 	for i := range t.loads {
 		c := &t.loads[i]
 		run, baseline := runs[c.load], baselines[c.load]
-		recovered := seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
+		recovered := seconds(run.recovered(baseline).Sub(sim.Time(p.crashAt)))
 		possible = append(possible, recovered)
 		if p.endsWell(t, c.load) && run.excess(baseline.count) > 0 {
 			c.recovered, certain = recovered, append(certain, recovered)
@@ -126,17 +134,19 @@ func (p *pair) accountRecovery(t *sample) {
 		t.Outcome, t.Recovered = Recovers, slices.Max(certain)
 		return
 	}
-	t.otherwise = t.Fate
-	t.otherwise.Outcome, t.otherwise.Watched, t.otherwise.Recovered = Recovers, seconds(p.length()), slices.Max(possible)
-	// Both meet the same weather, so their difference shows harm that the shares do not.
+	t.ifSignificant = t.Fate
+	t.ifSignificant.Outcome = Recovers
+	t.ifSignificant.Watched, t.ifSignificant.Recovered = seconds(p.length()), slices.Max(possible)
+	// The run and its baseline use common random numbers, so their error counts in the last third can be
+	// compared directly. That reveals differences too small for a test on error rates.
 	runs, baselines = p.tallies(p.length()-p.length()/3, p.length())
 	stillFails := func(c loadCost) bool { return runs[c.load].failed() > baselines[c.load].failed()+strayMost }
 	if slices.ContainsFunc(t.loads, stillFails) {
-		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the fault-free baseline, but the baseline has too many errors to tell for how long"
+		t.ifSignificant.Outcome, t.ifSignificant.Why = Undecided, "more requests fail than in the fault-free baseline, but the baseline has too many errors to tell for how long"
 	}
 }
 
-// harmTo pools the runs of a loss for some loads together.
+// harmTo estimates the combined impact on the given workloads from all runs of the failure.
 func (l *Loss) harmTo(loads ...string) (h LoadHarm) {
 	answers, work := make([]cost, len(l.trials)), make([]cost, len(l.trials))
 	for i, t := range l.trials {

@@ -9,119 +9,131 @@ import (
 	"nines/sim"
 )
 
-// A run waits for timers at a thin load, as long as all of its requests fare alike: all succeed, or
-// all fail because nothing is left of a system. No harm is ever measured at a thin load. If a request
-// fares otherwise later, the run is made again, with the real load until well after that.
+// To save events, a run waits for timers at a reduced load, as long as all requests have the same
+// result: all succeed, or all fail because a whole system is down. A partial error rate is never
+// measured at a reduced load. If a later request has a different result, the run is repeated with the
+// full load until well after that time.
 
-// errMisled ends a run that must be made again.
-var errMisled = errors.New("a thin load has misled the run")
+// errNeedsFullLoad aborts a run that must be repeated with the full load.
+var errNeedsFullLoad = errors.New("the run must be repeated at the full load")
 
-// effort is how closely a run looks.
+// effort holds the settings that make a run more thorough, and more expensive.
 type effort struct {
-	realFor  time.Duration // after the loss, the load is not thinned
-	vigil    time.Duration // for which a state that can collapse or flap is watched
-	flaps    bool          // failures come in bursts, so two spans may differ by much although nothing changes
-	provokes bool          // the state in which it ends
+	fullLoadFor time.Duration // the load is not reduced for this long after the crash
+	soakTime    time.Duration // minimum observation time, for a state that can collapse or flap
+	flaps       bool          // errors come in bursts, so a changing error rate does not imply a trend
+	stressTest  bool          // stress-test the final state
 }
 
-// thinning is what a run knows of its thin waits.
-type thinning struct {
-	timers   sim.Time // only timers run until then
-	counting bool     // further requests can change a system
-	thinFrom sim.Time // when the first thin wait began; 0: there was none
-	outage   bool     // all requests have failed since; otherwise all have succeeded
+// loadReduction tracks when a run may reduce its load, and whether it has.
+type loadReduction struct {
+	timers      sim.Time // only timers run until then
+	counting    bool     // further requests can change a system
+	reducedFrom sim.Time // when the load was first reduced; 0 if never
+	outage      bool     // all requests have failed since; otherwise all have succeeded
 }
 
-// latest returns when the run ends at the latest. Thin waits cost little, so they may take it beyond
-// its allowance, if that covers a failover at the real load.
-func (p *pair) latest() sim.Time {
-	const failover, thinMost = time.Minute, time.Hour
-	if p.run.driver.Thins() && p.most >= failover {
-		return sim.Time(p.at + max(p.most, thinMost))
+// latest returns the time by which the run must end. Waiting at a reduced load is cheap, so it may extend
+// the run, provided that the simulation limit covers a typical failover at the full load.
+func (p *pairedRun) latest() sim.Time {
+	const failover, reducedMax = time.Minute, time.Hour
+	if p.run.driver.Thins() && p.maxLength >= failover {
+		return sim.Time(p.crashAt + max(p.maxLength, reducedMax))
 	}
-	return sim.Time(p.at + p.most)
+	return sim.Time(p.crashAt + p.maxLength)
 }
 
-// noteTimers finds until when further requests would change nothing.
-func (p *pair) noteTimers(prospect judge.Prospect, reaction judge.Pending) {
+// noteTimers records until when the systems only wait for timers, so that further requests would change
+// nothing.
+func (p *pairedRun) noteTimers(prospect judge.Prospect, reaction judge.Pending) {
 	switch {
 	case prospect.Counting || p.leak.Rising:
 		p.timers = 0
 	case p.reacted == sim.Never:
 		p.timers = reaction.Until
 	default:
-		p.timers = max(p.reacted.Add(p.lag), sim.Time(p.at+prospect.Cycle/2)).Add(prospect.Cycle) // see since
+		p.timers = max(p.reacted.Add(p.deadline), sim.Time(p.crashAt+prospect.Cycle/2)).Add(prospect.Cycle) // assessSince needs a whole cycle
 	}
 	p.counting = prospect.Counting
 }
 
-// advance lets time go by, about up to an instant.
-func (p *pair) advance(to sim.Time) error {
+// advance simulates up to about the given time, at a reduced load where that is safe.
+func (p *pairedRun) advance(to sim.Time) error {
 	began, d := p.now(), p.run.driver
-	if !d.Thins() || p.length() < p.realFor || p.counting {
+	needsFullLoad := !d.Thins() || p.length() < p.fullLoadFor || p.counting
+	if needsFullLoad {
 		return p.checked(d.Advance(to))
 	}
 	var err error
-	horizon := sim.Time(p.at + p.horizon + p.lag)
-	// A few more probes after the horizon show that a load is stopped. Rare parts need the real load.
+	horizon := sim.Time(p.crashAt + p.horizon + p.deadline)
+	onlyTimersLeft := began >= horizon && began < p.timers
+	// A few probes after the horizon confirm an outage. After that, rare request classes need the full load.
 	outage := began < max(p.timers, horizon.Add(p.horizon)) && p.isOutage()
 	switch {
 	case outage:
 		err = d.Outage(to)
-	case began >= horizon && began < p.timers && p.isCalm():
+	case onlyTimersLeft && p.isErrorFree():
 		err = d.Stride(min(p.timers, p.latest()))
-	case began >= horizon && began < p.timers:
-		const looks = 10 // in the time since the loss, for the end of the failures
+	case onlyTimersLeft:
+		const looks = 10 // step by a tenth of the elapsed time, to notice soon when the errors end
 		err = d.Advance(min(to, began.Add(max(time.Second, p.length()/looks))))
 	default:
 		err = d.Advance(to)
 	}
-	if p.thinFrom == 0 && d.RealSince() > began {
-		p.thinFrom, p.outage, p.baselineEnd = began, outage, min(p.baselineEnd, max(began, horizon))
+	if p.reducedFrom == 0 && d.RealSince() > began {
+		p.reducedFrom, p.outage = began, outage
+		p.baselineEnd = min(p.baselineEnd, max(began, horizon))
 	}
 	return p.checked(err)
 }
 
-// isOutage tells whether no request has been served since a loss that leaves nothing of a system.
-func (p *pair) isOutage() bool {
-	if p.loss.Sort != System && !p.loss.alone() && !p.loss.takesSystem {
+// isOutage reports whether the crash took down a whole system and no request has succeeded since.
+func (p *pairedRun) isOutage() bool {
+	wholeSystemDown := p.loss.Sort == System || p.loss.alone() || p.loss.takesSystem
+	if !wholeSystemDown {
 		return false
 	}
-	seen := p.sentSince(p.run, sim.Time(p.at))
-	const ended = failedLeast / 4 // if one of the others is still answered, the run is made again
+	seen := p.sentSince(p.run, sim.Time(p.crashAt))
+	const ended = failedLeast / 4 // the rest may be in flight; if one succeeds, the run is repeated
 	return seen.answered == 0 && seen.sent >= failedLeast && seen.troubled >= ended
 }
 
-// isCalm tells whether no request has been in trouble lately, and none at all in the baseline.
-func (p *pair) isCalm() bool {
-	if p.thinFrom > 0 {
+// isErrorFree reports whether no request has failed or been overdue recently, and none at all in the baseline.
+func (p *pairedRun) isErrorFree() bool {
+	if p.reducedFrom > 0 {
 		return !p.outage
 	}
-	lately := p.now() - sim.Time(p.overdue()+p.length()/10)
-	return p.sentSince(p.run, lately).troubled == 0 && p.sentSince(p.baseline, sim.Time(p.at)).troubled == 0
+	lately := p.now() - sim.Time(p.overdue()+p.recent())
+	return p.sentSince(p.run, lately).troubled == 0 && p.sentSince(p.baseline, sim.Time(p.crashAt)).troubled == 0
 }
 
-// checked returns the error of a step, or errMisled.
-func (p *pair) checked(err error) error {
-	if err != nil || p.thinFrom == 0 {
+// checked passes on the error of a simulation step. It returns errNeedsFullLoad if a request has
+// contradicted the assumption under which the load was reduced.
+func (p *pairedRun) checked(err error) error {
+	if err != nil || p.reducedFrom == 0 {
 		return err
 	}
-	if p.outage && p.sentSince(p.run, sim.Time(p.at)).answered > 0 || !p.outage && p.sentSince(p.run, p.thinFrom).troubled > 0 {
-		return errMisled
+	outageEnded := p.outage && p.sentSince(p.run, sim.Time(p.crashAt)).answered > 0
+	errorsBegan := !p.outage && p.sentSince(p.run, p.reducedFrom).troubled > 0
+	if outageEnded || errorsBegan {
+		return errNeedsFullLoad
 	}
 	return nil
 }
 
-// overdue returns the age from which waiting work shows a backlog.
+// overdue returns the age beyond which unfinished work indicates a backlog.
 func (s *Study) overdue() time.Duration {
-	const jobs = 10 // hardly any takes so many times the mean
-	return s.lag + jobs*s.job
+	const jobs = 10 // hardly any job takes ten times the mean
+	return s.deadline + jobs*s.jobTime
 }
 
-// census counts requests: all, those that were answered in time, and those that came to harm or are overdue.
-type census struct{ sent, answered, troubled int }
+// requestCounts counts the requests that were sent, that succeeded within the deadline, and that failed or are
+// overdue.
+type requestCounts struct{ sent, answered, troubled int }
 
-func (p *pair) sentSince(w *watch, from sim.Time) (c census) {
+// sentSince counts the requests that w has sent since the given time, except those from the failed site.
+// An error is stored in p.err.
+func (p *pairedRun) sentSince(w *trackedWorld, from sim.Time) (c requestCounts) {
 	known := p.now()
 	if w.shared {
 		known = min(known, p.baselineEnd)
@@ -130,10 +142,12 @@ func (p *pair) sentSince(w *watch, from sim.Time) (c census) {
 		if slices.Contains(p.loss.Along, o.load) {
 			return
 		}
-		if c.sent++; o.answered {
+		c.sent++
+		if o.answered {
 			c.answered++
 		}
-		if o.Fate.Harm() || o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue() {
+		isOverdue := o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue()
+		if o.Fate.Harm() || isOverdue {
 			c.troubled++
 		}
 	})

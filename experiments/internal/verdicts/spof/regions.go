@@ -51,7 +51,8 @@ func (s *Study) listPlaces(w *experiments.World, inhabited []string) {
 	}
 }
 
-// addPlace adds the loss of some sites. The users there are lost too, so their requests do not count.
+// addPlace adds the failure of a site, or of the sites of a region. Clients located there fail with it, so
+// their requests are excluded.
 func (s *Study) addPlace(w *experiments.World, l *Loss, sites ...string) {
 	l.peers, l.stores = 1, s.storesOn(w.Cluster.All())
 	elsewhere := func(id nodes.ID) bool { return !slices.Contains(sites, w.Cluster.Node(id).Site()) }
@@ -61,7 +62,7 @@ func (s *Study) addPlace(w *experiments.World, l *Loss, sites ...string) {
 			l.Along = append(l.Along, load.Name)
 		}
 	}
-	if s.loadsLeftBy(l) == nil {
+	if s.evaluatedLoads(l) == nil {
 		l.Outcome, l.Harm.High = Unjudged, 1
 	}
 	s.losses = append(s.losses, l)

@@ -9,7 +9,7 @@ import (
 	"nines/experiments/stats"
 )
 
-// Sort is what is taken out.
+// Sort is the scope of a failure.
 type Sort string
 
 // A System has several machines and a Region has sites, so neither is a single point of failure.
@@ -20,86 +20,86 @@ const (
 	Region  Sort = "region"
 )
 
-// Outcome is what becomes of the loads in the end.
+// Outcome is the steady state of the workloads after a failure.
 type Outcome string
 
 // The outcomes of a loss.
 const (
-	Unjudged  Outcome = "unjudged"  // the site or region has all the users, so nobody is left to miss it
+	Unjudged  Outcome = "unjudged"  // all clients are at the failed site or region
 	Harmless  Outcome = "harmless"  // no more requests failed than in the baseline
 	Recovers  Outcome = "recovers"  // requests failed for a while
-	Degrades  Outcome = "degrades"  // some requests fail for good
+	Degrades  Outcome = "degrades"  // some requests keep failing
 	Undecided Outcome = "undecided" // the run ended before that was clear
-	Stops     Outcome = "stops"     // nine tenths or more of a part fail for good
+	Stops     Outcome = "stops"     // at least 90% of a request class keeps failing
 )
 
-// Outcomes lists them from the best to the worst.
+// Outcomes lists all outcomes, from best to worst.
 var Outcomes = []Outcome{Unjudged, Harmless, Recovers, Degrades, Undecided, Stops}
 
 func (o Outcome) rank() int { return slices.Index(Outcomes, o) }
 
-// isWell tells whether all loads are served as usual in the end.
+// isWell reports whether all workloads are served normally in the end.
 func (o Outcome) isWell() bool { return o == Harmless || o == Recovers }
 
-// survives tells whether no load is stopped, for certain.
+// survives reports whether a lasting outage has been ruled out.
 func (o Outcome) survives() bool { return o.isWell() || o == Degrades }
 
-// Fate is the outcome of a loss, with what shows it. Times are in seconds since the loss.
+// Fate is the outcome of a failure, with its evidence. Times are in seconds since the crash.
 type Fate struct {
 	Outcome      Outcome      `json:"outcome"`
-	Affected     []string     `json:"affected,omitempty"`     // loads, or parts: "users (write)"
-	Failing      stats.Number `json:"failing,omitempty"`      // the share of the first of them that still fails
-	Behind       string       `json:"behind,omitempty"`       // the system at which that work waits or is lost, although it was answered
-	Degraded     stats.Number `json:"degraded,omitempty"`     // the greatest share of a load's work that is fulfilled only in part from now on
-	DegradedLoad string       `json:"degradedLoad,omitempty"` // that load, if there are several
+	Affected     []string     `json:"affected,omitempty"`     // workloads, or request classes: "users (write)"
+	Failing      stats.Number `json:"failing,omitempty"`      // steady-state error rate of Affected[0]
+	Behind       string       `json:"behind,omitempty"`       // the system in which its asynchronous work is stuck or lost
+	Degraded     stats.Number `json:"degraded,omitempty"`     // highest share of degraded responses in any workload
+	DegradedLoad string       `json:"degradedLoad,omitempty"` // that workload, if there are several
 	Recovered    stats.Number `json:"recovered,omitempty"`    // by when 99% of the lost requests of each load were sent
-	Watched      stats.Number `json:"watched"`
-	Why          string       `json:"why,omitempty"` // it is undecided
+	Watched      stats.Number `json:"watched"`                // how long the failure was observed
+	Why          string       `json:"why,omitempty"`          // the reason, if the outcome is Undecided
 
 	Unchecked []string `json:"unchecked,omitempty"` // if it Degrades: the systems whose dead machines get requests, for lack of a health check
 }
 
-// Harm is a share of the requests that the baseline served, with its 95% interval. An end
-// that is not known is 0 or 1.
+// Harm is the requests lost, as a share of those that the baseline served, with its 95% confidence
+// interval. An unknown bound is 0 or 1.
 type Harm struct {
 	Value stats.Number `json:"value"`
 	Low   stats.Number `json:"low"`
 	High  stats.Number `json:"high"`
 }
 
-// Loss is one thing that was taken out, and what came of it.
+// Loss is the permanent failure of one machine, system, site or region, and its measured impact.
 type Loss struct {
 	Target      string     `json:"target"` // the selector of the crash
 	Sort        Sort       `json:"sort"`
-	System      string     `json:"system,omitempty"`  // of a machine
-	Region      string     `json:"region,omitempty"`  // its name, if the loss is that of a region
-	Machine     string     `json:"machine,omitempty"` // that a leader is in the first run
-	Equals      []string   `json:"equals,omitempty"`  // other machines that it stands for
-	Along       []string   `json:"lostWithIt,omitempty"`
+	System      string     `json:"system,omitempty"`     // of a machine
+	Region      string     `json:"region,omitempty"`     // its name, if the loss is that of a region
+	Machine     string     `json:"machine,omitempty"`    // for a leader: which machine led in the first run
+	Equals      []string   `json:"equals,omitempty"`     // equivalent machines, which are not simulated
+	Along       []string   `json:"lostWithIt,omitempty"` // workloads at the failed site, which are excluded
 	Fate                   // of its worst run
-	Harm        Harm       `json:"harm"`                  // to the answers of all loads together
-	Unfulfilled *Harm      `json:"unfulfilled,omitempty"` // the harm to the work, if that is greater
+	Harm        Harm       `json:"harm"`                  // responses lost, over all workloads
+	Unfulfilled *Harm      `json:"unfulfilled,omitempty"` // the same including asynchronous work, if greater
 	Loads       []LoadHarm `json:"loads,omitempty"`       // if the scenario has several
-	LostWrites  int64      `json:"lostWrites,omitempty"`  // confirmed ones, in the run with most
+	LostWrites  int64      `json:"lostWrites,omitempty"`  // acknowledged writes lost, in the run that lost most
 	Runs        int64      `json:"runs"`
-	Showing     int64      `json:"runsWithOutcome"`
-	Command     string     `json:"command,omitempty"` // repeats its runs; left to the caller
+	Showing     int64      `json:"runsWithOutcome"`   // how many runs had the reported outcome
+	Command     string     `json:"command,omitempty"` // reproduces the runs; set by the caller
 
 	AllPodsOf []string  `json:"allPodsOf,omitempty"` // the deployments of which a single loss leaves no pod
 	Gathered  *Gathered `json:"gathered,omitempty"`
 
-	Collapse   *Collapse `json:"collapse,omitempty"`   // that can be provoked after it
-	Unprovoked bool      `json:"unprovoked,omitempty"` // that was too costly to try
+	Collapse   *Collapse `json:"collapse,omitempty"`   // found by the stress test after this failure
+	Unprovoked bool      `json:"unprovoked,omitempty"` // the stress test did not fit the simulation limit
 	MayFlap    bool      `json:"mayFlap,omitempty"`    // by chance, a health check, probe or breaker may cause outages later
 
 	DefaultBalancer bool `json:"defaultBalancer,omitempty"` // it is a load balancer that the scenario has not placed
 
-	soleBalancer bool
-	takesSystem  bool     // the site or region has all machines of one
-	effort       effort   // of its further runs
-	peers        int      // machines of its system
+	soleBalancer bool     // the target is the only load balancer of its system
+	takesSystem  bool     // the site or region has all machines of some system
+	effort       effort   // settings for further runs
+	peers        int      // machines in its system; failures with fewer are simulated first
 	stores       []string // the systems that may lose data with it
-	trials       []sample
+	trials       []sample // one per finished run
 }
 
 // Single tells whether the loss is that of one machine or site.
@@ -108,13 +108,13 @@ func (l *Loss) Single() bool { return l.Sort == Machine || l.Sort == Site }
 // alone tells whether the loss is that of the only machine of a system, or of its only balancer.
 func (l *Loss) alone() bool { return l.Sort == Machine && (l.peers == 1 || l.soleBalancer) }
 
-// Cost returns the harm to the load that loses the greatest share.
+// Cost returns the impact on the worst-affected workload.
 func (l *Loss) Cost() Harm { return l.WorstLoad().Cost() }
 
 // Status is the answer for a variant.
 type Status string
 
-// A study is Unknown if nothing was found and something was not seen.
+// The status is Unknown if no single point of failure was found, but one cannot be ruled out.
 const (
 	None    Status = "none"
 	Unknown Status = "undecided"
@@ -125,10 +125,10 @@ const (
 type Result struct {
 	Variant  string       `json:"variant,omitempty"`
 	Status   Status       `json:"status"`
-	Points   []string     `json:"singlePoints"`  // the targets of single losses that stop a load
-	Why      string       `json:"why,omitempty"` // the status is undecided
-	At       stats.Number `json:"at"`
-	Horizon  stats.Number `json:"horizon"`
+	Points   []string     `json:"singlePoints"`  // the single points of failure
+	Why      string       `json:"why,omitempty"` // why further single points cannot be ruled out
+	At       stats.Number `json:"at"`            // time of the crash
+	Horizon  stats.Number `json:"horizon"`       // length of the window in which Harm is measured
 	Baseline stats.Number `json:"baselineYield"`
 	Losses   []*Loss      `json:"losses"`            // single points first, then by harm
 	Untried  []string     `json:"untried,omitempty"` // the targets that an interrupted study has not come to
@@ -143,9 +143,9 @@ type Result struct {
 	HoldAllPods []string `json:"holdAllPods,omitempty"` // the targets of the PodLosses
 
 	CanCollapse []string  `json:"canCollapse,omitempty"`      // the targets of the Fragile losses
-	Collapse    *Collapse `json:"baselineCollapse,omitempty"` // that can be provoked without any loss
+	Collapse    *Collapse `json:"baselineCollapse,omitempty"` // found by the stress test of the fault-free system
 
-	Differences []string `json:"differences,omitempty"` // from real products, that single losses have met
+	Differences []string `json:"differences,omitempty"` // known differences from real products that affected a run
 
 	Caveats caveat.List `json:"rankedCaveats,omitempty"` // Remarks and Differences as values
 }
@@ -153,7 +153,7 @@ type Result struct {
 // SurvivesAll tells whether the scenario, as it is written, has survived each single loss.
 func (r *Result) SurvivesAll() bool { return r.Status == None || r.Withheld }
 
-// Singles returns the losses of one machine or site that have an outcome.
+// Singles returns the machine and site failures with the given outcome.
 func (r *Result) Singles(o Outcome) (found []*Loss) {
 	for _, l := range r.Losses {
 		if l.Single() && l.Outcome == o {
@@ -163,7 +163,7 @@ func (r *Result) Singles(o Outcome) (found []*Loss) {
 	return found
 }
 
-// Regions returns the losses of a region that have an outcome.
+// Regions returns the region failures with the given outcome.
 func (r *Result) Regions(o Outcome) (found []*Loss) {
 	for _, l := range r.Losses {
 		if l.Sort == Region && l.Outcome == o {
@@ -184,12 +184,14 @@ func (r *Result) StrictStatus() Status {
 	return r.Status
 }
 
-// sumUp pools the runs of a loss.
+// sumUp recomputes the results of a failure from its runs, of which there must be at least one. The
+// outcome is that of the worst run; the impact is estimated from all runs.
 func (s *Study) sumUp(l *Loss) {
 	l.Fate, l.Runs, l.Showing = l.trials[0].Fate, int64(len(l.trials)), 0
 	for _, t := range l.trials {
 		l.LostWrites = max(l.LostWrites, t.lostWrites)
-		if cmp.Or(t.Outcome.rank()-l.Outcome.rank(), cmp.Compare(t.Recovered, l.Recovered)) > 0 {
+		isWorse := cmp.Or(t.Outcome.rank()-l.Outcome.rank(), cmp.Compare(t.Recovered, l.Recovered)) > 0
+		if isWorse {
 			l.Fate = t.Fate
 		}
 	}
@@ -198,7 +200,7 @@ func (s *Study) sumUp(l *Loss) {
 			l.Showing++
 		}
 	}
-	loads := s.loadsLeftBy(l)
+	loads := s.evaluatedLoads(l)
 	all := l.harmTo(loads...)
 	l.Harm, l.Unfulfilled, l.Loads = all.Harm, all.Unfulfilled, nil
 	if len(s.stage.Loads) > 1 {
@@ -209,12 +211,14 @@ func (s *Study) sumUp(l *Loss) {
 		}
 	}
 	isHarmed := func(h LoadHarm) bool { return h.Cost().Low > 0 }
-	if l.Outcome == Harmless && (isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)) {
-		l.Fate = l.trials[0].otherwise
+	significant := isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)
+	if l.Outcome == Harmless && significant {
+		l.Fate = l.trials[0].ifSignificant
 	}
 	l.MayFlap = l.Outcome.isWell() && l.isErratic()
 }
 
+// pool estimates the share of requests lost from one cost per run.
 func pool(costs []cost) Harm {
 	var lost, served []float64
 	for _, c := range costs {
@@ -224,7 +228,7 @@ func pool(costs []cost) Harm {
 	return Harm{share(i.Value, 0), share(i.Low, 0), share(i.High, 1)}
 }
 
-// share holds a value between 0 and 1.
+// share clamps a value to [0, 1] and rounds it for output. NaN becomes unknown.
 func share(value, unknown float64) stats.Number {
 	if math.IsNaN(value) {
 		value = unknown
@@ -232,15 +236,17 @@ func share(value, unknown float64) stats.Number {
 	return stats.Number(stats.Round(max(0, min(value, 1))))
 }
 
-// rank sorts what lasts or may last before the rest, and each by harm. So a single point that
-// stops a small load is not hidden by a dozen systems.
+// rank sorts failures with lasting or possibly lasting errors first, and by impact within each class.
+// Failures of whole systems get no such priority, so that a dozen of them cannot hide a single point of
+// failure that stops only a small workload.
 func rank(losses []*Loss) {
 	class := func(l *Loss) int {
 		if l.Sort != System && l.Outcome.rank() > Recovers.rank() {
 			return l.Outcome.rank()
 		}
 		awaitsPods := l.AllPodsOf != nil && l.Outcome == Recovers
-		if l.Sort != System && l.Fragile() || l.MayFlap || awaitsPods {
+		hasWarning := l.Sort != System && l.Fragile() || l.MayFlap || awaitsPods
+		if hasWarning {
 			return Recovers.rank()
 		}
 		return 0
@@ -250,8 +256,8 @@ func rank(losses []*Loss) {
 	})
 }
 
-// Shown returns the losses that fit on a screen, in their order: the worst machines and places, and
-// a few whole systems.
+// Shown returns the ranked failures that fit on one screen: the worst machines, sites and regions, with a
+// few rows reserved for whole systems.
 func Shown(losses []*Loss) (shown []*Loss) {
 	const rowsMax, systemsLeast = 10, 3
 	systems := 0
@@ -260,11 +266,15 @@ func Shown(losses []*Loss) (shown []*Loss) {
 			systems++
 		}
 	}
-	left := map[bool]int{true: min(len(losses)-systems, rowsMax-min(systems, systemsLeast))}
-	left[false] = rowsMax - left[true]
+	otherRows := min(len(losses)-systems, rowsMax-min(systems, systemsLeast))
+	systemRows := rowsMax - otherRows
 	for _, l := range losses {
-		counts := l.Sort != System
-		if left[counts]--; left[counts] >= 0 {
+		rowsLeft := &otherRows
+		if l.Sort == System {
+			rowsLeft = &systemRows
+		}
+		if *rowsLeft > 0 {
+			*rowsLeft--
 			shown = append(shown, l)
 		}
 	}

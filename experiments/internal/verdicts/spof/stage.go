@@ -21,11 +21,12 @@ import (
 	"nines/sim/words"
 )
 
-// FaultName is that of the crash in the scenario that repeats a loss.
+// FaultName is the name of the crash in the scenario that reproduces a failure.
 const FaultName = "loss"
 
-// setStage takes from a variant all that happens at a time of its own, so that any time after
-// the warm-up is like any other.
+// setStage derives the stage from a variant by removing everything that is tied to a point in time:
+// faults, scripts, floods, surges and rate curves. Any time after the warm-up is then equivalent to any
+// other. Each removal is recorded as a caveat.
 func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) (err error) {
 	remove := func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
 	changes := []document.Entry{remove("measure"), document.NewEntry("measure.to", document.NewText("1s"))}
@@ -57,7 +58,9 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 		if curved {
 			changes = append(changes, document.NewEntry("load."+l.Name+".open", document.NewText(strconv.FormatFloat(l.Open.PerSecond, 'f', -1, 64)+"/s")))
 		}
-		if curved || l.From > 0 || l.To < variant.Window.To || l.Open != nil && l.Open.Surges != nil {
+		hasSurges := l.Open != nil && l.Open.Surges != nil
+		variesOverTime := curved || l.From > 0 || l.To < variant.Window.To || hasSurges
+		if variesOverTime {
 			timed = append(timed, l.Name)
 		}
 	}
@@ -77,22 +80,24 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	stage.Measures, stage.Series, stage.Loads = nil, nil, slices.Clone(stage.Loads)
 	stage.Window.To, stage.Window.Drain = sim.Never, 0
 	for i := range stage.Loads {
-		stage.Loads[i].To, s.lag = sim.Never, max(s.lag, stage.Loads[i].Deadline)
+		stage.Loads[i].To = sim.Never
+		s.deadline = max(s.deadline, stage.Loads[i].Deadline)
 	}
 	judge.Follow(&stage)
-	s.stage, s.defers = &stage, judge.Defers(&stage)
+	s.stage, s.hasAsyncWork = &stage, judge.Defers(&stage)
 	return nil
 }
 
-func (s *Study) remark(code caveat.Code, parts []string) {
-	s.remarks = s.remarks.With(caveat.Of(code, parts)...)
+// remark records a caveat about the given names, if there are any.
+func (s *Study) remark(code caveat.Code, names []string) {
+	s.remarks = s.remarks.With(caveat.Of(code, names)...)
 }
 
 // Scenario returns the stage with the crash of a target, for nines run. It ends at the horizon.
 func (s *Study) Scenario(target string) *document.Node {
 	text := func(path, value string) document.Entry { return document.NewEntry(path, document.NewText(value)) }
 	changes := []document.Entry{
-		document.NewEntry("expect", &document.Node{Kind: document.Null}), text("measure.to", sim.FormatDuration(s.at+s.horizon)),
+		document.NewEntry("expect", &document.Node{Kind: document.Null}), text("measure.to", sim.FormatDuration(s.crashAt+s.horizon)),
 	}
 	for _, l := range s.stage.Loads {
 		if l.From > 0 {
@@ -100,16 +105,16 @@ func (s *Study) Scenario(target string) *document.Node {
 		}
 	}
 	if target != "" {
-		changes = append(changes, text("faults."+FaultName+".crash", target), text("faults."+FaultName+".at", sim.FormatDuration(s.at)))
+		changes = append(changes, text("faults."+FaultName+".crash", target), text("faults."+FaultName+".at", sim.FormatDuration(s.crashAt)))
 	}
 	return new(document.Reader).Apply(s.file.Written, changes...)
 }
 
-// Observe runs the first replication of a loss up to the horizon, for a picture.
+// Observe repeats the first run of a failure up to the horizon, for the architecture diagram.
 func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 	stage := *s.stage
-	stage.Faults, stage.Loads = []experiments.Fault{s.crash(l.Target, s.at)}, slices.Clone(stage.Loads)
-	stage.Window.From, stage.Window.To, stage.Window.Drain = sim.Time(s.at), sim.Time(s.at+s.horizon), s.lag
+	stage.Faults, stage.Loads = []experiments.Fault{s.crash(l.Target, s.crashAt)}, slices.Clone(stage.Loads)
+	stage.Window.From, stage.Window.To, stage.Window.Drain = sim.Time(s.crashAt), sim.Time(s.crashAt+s.horizon), s.deadline
 	for i := range stage.Loads {
 		stage.Loads[i].To = stage.Window.To
 	}
@@ -117,15 +122,15 @@ func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 	if s.scaling == 0 && l.Gathered == nil {
 		return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
 	}
-	w := s.newWatchFrom(l.layout(), stage, 0)
+	w := s.newWorldFrom(l.layout(), stage, 0)
 	defer w.close()
-	if err := w.reach(stage.Window.To.Add(s.lag)); err != nil {
+	if err := w.reach(stage.Window.To.Add(s.deadline)); err != nil {
 		return nil, err
 	}
 	return w.world.Observe(), nil
 }
 
-// crash returns the fault that takes out a target.
+// crash returns a fault that crashes the target permanently.
 func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 	kind := s.Registry.Fault("crash")
 	selector := experiments.Selector{Name: target}
@@ -138,14 +143,16 @@ func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 	}
 }
 
-// listLosses looks at a world that has warmed up, so it knows no kind of system. It tells
-// of a member or a balancer at a site that it cannot take out.
+// listLosses fills s.losses with the failures to simulate. It inspects a warmed-up world rather than the
+// scenario, so it works for every kind of system. If no fault can target some member or load balancer on
+// its own, unseen says so.
 func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	var sites, spared, managed []string
 	needed := judge.Needed(s.stage)
 	for _, system := range w.Systems {
 		if s.stage.Managed(system.Name) {
-			managed, s.losses = append(managed, system.Name), append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
+			managed = append(managed, system.Name)
+			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 			continue
 		}
 		machines := len(system.Instance.Members())
@@ -158,7 +165,8 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
 			l.soleBalancer = group.Role == "balancer" && group.Size == 1
 			l.DefaultBalancer = group.Role == "balancer" && hasDefaultBalancers(system)
-			if trial.Leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
+			isSoleLeader := trial.Leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader")
+			if isSoleLeader {
 				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
 				spared = append(spared, l.Target)
@@ -175,7 +183,9 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			}
 			s.losses = append(s.losses, l)
 		}
-		if p := s.stage.System(system.Name); machines > 1 && !p.Scheduled() && !s.stage.OnPool(p) { // or else it is the loss of its pool
+		p := s.stage.System(system.Name)
+		hasOwnMachines := !p.Scheduled() && !s.stage.OnPool(p) // otherwise the failure of its node pool covers it
+		if machines > 1 && hasOwnMachines {
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 		}
 	}
@@ -187,9 +197,10 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	return unseen
 }
 
-// isLostAsItsNode tells that the crash of a process is that of a node of a pool, which is tried itself.
-// Another row would blame the process for what its neighbours cause. It keeps one only if requests
-// need it and it has no peer, or leads peers on other nodes.
+// isLostAsItsNode reports whether a process needs no row of its own, because crashing it means crashing a
+// pool node that is simulated anyway. A second row would blame the process for errors caused by its
+// neighbours. It still gets a row if requests depend on it and it is the only replica, or the leader of
+// replicas on other nodes.
 func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, g group, needed map[string]bool) bool {
 	n := g.machines[0]
 	if n.Host() == n || !s.stage.OnPool(s.stage.System(system.Name)) {
@@ -203,7 +214,7 @@ func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, 
 	return !isNeeded || !standsOut
 }
 
-// group is some equal machines of a part. The first one stands for all.
+// group is a set of equivalent machines. Only the first is crashed, and its result applies to all.
 type group struct {
 	modes.Part
 	machines []*nodes.Node
@@ -223,16 +234,19 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 		}
 	}
 	if named, ok := system.Instance.(interface{ OutsideCheckers() []nodes.ID }); ok {
-		for _, id := range named.OutsideCheckers() { // they belong to the provider of the name
+		for _, id := range named.OutsideCheckers() { // health checkers of the DNS provider
 			clients[id] = true
 		}
 	}
 	for _, n := range w.Cluster.All() {
-		if clients[n.ID()] || slices.Contains(spares, n.ID()) || !strings.HasPrefix(n.Name(), system.Name+".") {
+		isOwn := !clients[n.ID()] && !slices.Contains(spares, n.ID()) && strings.HasPrefix(n.Name(), system.Name+".")
+		if !isOwn {
 			continue
 		}
 		isPod := s.stage.System(system.Name).Scheduled()
-		if host := n.Host(); host != n && (isPod || strings.HasPrefix(host.Name(), system.Name+".")) { // it crashes with that one
+		host := n.Host()
+		crashesWithHost := host != n && (isPod || strings.HasPrefix(host.Name(), system.Name+"."))
+		if crashesWithHost {
 			continue
 		}
 		machines = append(machines, n)
@@ -254,19 +268,20 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 	return groups
 }
 
-// storesOn returns the systems of some nodes that promise to lose nothing.
+// storesOn returns the systems that run on any of the nodes and guarantee that acknowledged writes are
+// durable.
 func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
 	for _, p := range s.stage.Systems {
 		kind, ok := p.Options.(judge.Promising)
-		if ok && slices.Contains(kind.Promises(), judge.NoLoss) &&
-			slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
+		isDurable := ok && slices.Contains(kind.Promises(), judge.NoLoss)
+		if isDurable && slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
 			stores = append(stores, p.Name)
 		}
 	}
 	return stores
 }
 
-// hitsOne tells whether a scenario can aim a fault at a name, and that is one machine now.
+// hitsOne reports whether target is a valid fault selector that currently matches exactly one machine.
 func (s *Study) hitsOne(w *experiments.World, target string) bool {
 	f := s.crash(target, 0)
 	f.Target.Each = true

@@ -23,67 +23,78 @@ import (
 type Options struct {
 	Registry     *experiments.Registry
 	Seed         uint64
-	Replications int64         // of each loss; 0: one to six, by doubt and cost
-	Watch        time.Duration // after how long a state is taken to last; 0: the systems say
-	Each         bool          // take out every machine, also those that their kind says are equal
+	Replications int64         // runs per failure; 0: one to six, depending on uncertainty and cost
+	Watch        time.Duration // how long to observe each failure; 0: until a steady state
+	Each         bool          // crash every machine, even those that are equivalent
 
 	Workers     int64                   // runs at a time; 0: one a core; changes no result
-	Progress    func(done, total int64) // hears of each run, from any goroutine; may be nil
+	Progress    func(done, total int64) // called after each run, from any goroutine; may be nil
 	Interrupted func() bool             // ends the study with sim.ErrInterrupted; may be nil
 
-	// Interim hears what is known after each run, as if the study had been interrupted. It may be
-	// nil. Runs are then made one after another, and the result stays the same.
+	// Interim, if not nil, receives a partial result after each run. Setting it makes the runs
+	// sequential, and does not change the final result.
 	Interim func(*Result)
 }
 
-// What a run may cost, in events.
+// Simulation limits of one run. They are heuristics that bound its time and memory.
 const (
-	eventsUsual = 1_500_000
+	eventsUsual = 1_500_000 // a run of this size counts as affordable
 	eventsMax   = 20_000_000
 	requestsMax = 500_000
+
+	// deadlinesPerRun keeps maxLength long enough for requests to time out several times in a row.
+	deadlinesPerRun = 12
 )
 
-// What the first runs of all losses may cost together, in events.
+// Simulation limits, in events, that the first runs of all failures share (see shareOf). A run
+// continues for a safety margin after its outcome looks clear; the first two bound that margin.
 const (
-	studyCheap   = 2_000_000  // for a margin where nothing is in doubt
-	studyCareful = 25_000_000 // for a margin where work fails or slows down
-	studyMax     = 400_000_000
+	studyCheap   = 2_000_000   // if the run looks healthy
+	studyCareful = 25_000_000  // if requests fail or slow down
+	studyMax     = 400_000_000 // a run that is still unclear is Undecided
 )
 
-// Study is the search in one variant.
+// Runs per failure, unless Options.Replications is set.
+const (
+	runsForInterval = 3 // the fewest that give a useful confidence interval
+	runsMax         = 6
+)
+
+// Study is the search for single points of failure in one variant. Call Run only once.
 type Study struct {
 	Options
-	variant *experiments.Scenario
-	file    *experiments.File     // of the stage
-	stage   *experiments.Scenario // without an end
-	defers  bool                  // work can go on after its answer
-	remarks caveat.List
-	bench   *trial.Bench
-	healthy func() (trial.Stalls, error) // provokeHealthy, once
+	variant      *experiments.Scenario
+	file         *experiments.File     // the stage as a scenario file
+	stage        *experiments.Scenario // see setStage; its workloads never end
+	hasAsyncWork bool                  // the scenario has asynchronous work
+	remarks      caveat.List
+	bench        *trial.Bench
+	healthy      func() (trial.Stalls, error) // the cached result of stressHealthy
 
-	lag      time.Duration // until the outcome of a request is known
-	scaling  time.Duration // at a thin load, in which autoscalers find their size
-	at       time.Duration // of the loss; the other times are since then
-	horizon  time.Duration
-	job      time.Duration // that the work of the slowest part takes in the baseline
-	usual    time.Duration // that a run can easily take
-	patience time.Duration // for which harm is watched, where that can be afforded
-	most     time.Duration // that a run may take
+	// These are fixed before the first failure is simulated, so parallel runs may read them.
+	deadline    time.Duration // the longest deadline of any workload
+	scaling     time.Duration // initial phase at a reduced load, in which autoscalers converge
+	crashAt     time.Duration // time of the crash
+	horizon     time.Duration // window after the crash in which lost requests are counted
+	jobTime     time.Duration // mean completion time of the slowest request class in the baseline
+	usualLength time.Duration // length of an affordable run
+	maxLength   time.Duration // longest run at the full load
+	gracePeriod time.Duration // how long errors must persist to count as lasting, if affordable
 
-	baselines      []*watch // by replication
-	parts          []part   // that the baseline serves
-	eventRate      float64  // of the baseline, in a second
-	baselineEnd    sim.Time // up to which a baseline is run
-	usuallyWaiting int64    // requests, for their turn in the baseline
+	baselines      []*trackedWorld // indexed by run number
+	classes        []requestClass  // the request classes that are healthy in the baseline
+	eventRate      float64         // events per simulated second in the baseline
+	baselineEnd    sim.Time        // baselines are not simulated beyond this
+	usuallyWaiting int64           // queued requests in the baseline
 	losses         []*Loss
-	begun          Result // what the baseline has told
-	done           atomic.Int64
+	baseResult     Result       // the fields of the result that come from the baseline
+	done           atomic.Int64 // finished runs, for Progress
 }
 
-// New prepares the study of a variant. All its errors are the user's.
+// New prepares the study of a variant. Any error is a usage error, fit to be shown to the user.
 func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Study, error) {
 	s := &Study{Options: o, variant: variant}
-	s.healthy = sync.OnceValues(s.provokeHealthy)
+	s.healthy = sync.OnceValues(s.stressHealthy)
 	if o.Registry.Fault("crash") == nil {
 		return nil, errors.New("spof needs the fault kind `crash`, which this program has not registered")
 	}
@@ -93,33 +104,34 @@ func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Stu
 	return s, nil
 }
 
-// Run takes out everything in turn. After an error the result has what is known by then.
+// Run simulates each failure in turn. After an error it still returns the partial result.
 func (s *Study) Run() (*Result, error) {
 	defer func() {
 		for _, w := range s.baselines {
 			w.close()
 		}
 	}()
-	s.begun = Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
-	if s.begun.Why = judge.NotJudged(s.variant); s.begun.Why != "" {
+	s.baseResult = Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
+	if s.baseResult.Why = judge.NotJudged(s.variant); s.baseResult.Why != "" {
 		s.remarks = judge.Unmodelled(s.variant)
 		return s.result(nil, true), nil
 	}
-	err := s.watchBaseline(&s.begun)
+	err := s.measureBaseline(&s.baseResult)
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
-		s.begun.Why, err = fmt.Sprintf("even with no failure, the run exceeds the simulation limit of %d %s; reduce the load", limit.Max, limit.Limit), nil
+		s.baseResult.Why, err = fmt.Sprintf("even with no failure, the run exceeds the simulation limit of %d %s; reduce the load", limit.Max, limit.Limit), nil
 	} else if err == nil {
-		s.remark(caveat.RandomConnections, s.baselines[0].bound())
+		s.remark(caveat.RandomConnections, s.baselines[0].pooledSystems())
 		if err = s.tryAll(); err == nil {
-			err = s.watchFlapping()
+			err = s.soakFlapping()
 		}
 	}
 	return s.result(s.losses, err == nil), err
 }
 
-// result returns what is known of some ranked losses.
+// result assembles a Result from failures that are already ranked. whole is false if runs are outstanding,
+// in which case the status cannot be None.
 func (s *Study) result(losses []*Loss, whole bool) *Result {
-	r := new(s.begun)
+	r := new(s.baseResult)
 	var differences caveat.List
 	for _, l := range losses {
 		for _, t := range l.trials {
@@ -142,6 +154,8 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 	return r
 }
 
+// conclude derives the status and the summary lists from r.Losses. If noAllClear is not empty, it says why
+// the scenario is too incomplete for the status None.
 func (r *Result) conclude(noAllClear string) {
 	for _, l := range r.Singles(Stops) {
 		r.Points = words.Once(r.Points, l.Target)
@@ -174,12 +188,13 @@ func (r *Result) conclude(noAllClear string) {
 	}
 }
 
-// shareOf returns what a run gets of so many events of the whole study.
+// shareOf returns one run's share of a study-wide event limit. The divisor has a minimum, so that no run
+// gets more than eventsMax.
 func (s *Study) shareOf(events uint64) uint64 {
 	return events / max(studyMax/eventsMax, uint64(len(s.losses)))
 }
 
-// ceiling returns a limit on events. There is none if the user has said how long to watch.
+// ceiling returns the given event limit, or 0 (unlimited) if the user has set the observation time.
 func (s *Study) ceiling(events uint64) uint64 {
 	if s.Watch > 0 {
 		return 0
@@ -187,8 +202,8 @@ func (s *Study) ceiling(events uint64) uint64 {
 	return events
 }
 
-// tryAll gives each loss a run. Further runs go to the losses in doubt, then to all if that is
-// cheap, and then to those whose harm is shown and varies.
+// tryAll runs each failure once. Further runs go first to failures with an uncertain outcome, then to all
+// relevant ones if that is cheap, and then to table rows that need a confidence interval.
 func (s *Study) tryAll() error {
 	if err := s.tryEach(s.losses, 1); err != nil {
 		return err
@@ -199,42 +214,44 @@ func (s *Study) tryAll() error {
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
-	err := s.repeat(s.losses, 6, studyCareful, func(l *Loss) bool { return l.Sort != System && l.trials[0].doubtful })
+	err := s.repeat(s.losses, runsMax, studyCareful, func(l *Loss) bool { return l.Sort != System && l.trials[0].uncertain })
 	if err == nil {
-		err = s.repeat(s.telling(), 6, 2*studyCheap, func(*Loss) bool { return true })
+		err = s.repeat(s.worthRepeating(), runsMax, 2*studyCheap, func(*Loss) bool { return true })
 	}
 	if err == nil {
-		err = s.repeat(Shown(s.losses), 3, studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
+		err = s.repeat(Shown(s.losses), runsForInterval, studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
 }
 
-// telling returns the losses whose further runs could change the status or the table.
-func (s *Study) telling() []*Loss {
+// worthRepeating returns the losses whose further runs could change the status or the table.
+func (s *Study) worthRepeating() []*Loss {
 	if slices.ContainsFunc(s.losses, func(l *Loss) bool { return l.Single() && l.Outcome == Stops }) {
 		return Shown(s.losses)
 	}
 	return s.losses
 }
 
-// repeat gives such losses as many runs as some events pay for. Two would give no
-// useful interval. Where a load stops because nothing of a system is left, the weather plays no part.
-func (s *Study) repeat(losses []*Loss, most, events uint64, such func(*Loss) bool) error {
+// repeat gives the selected failures as many runs as the event limit allows, but no more than most. It
+// does nothing if that is too few for a confidence interval.
+func (s *Study) repeat(losses []*Loss, most, events uint64, selected func(*Loss) bool) error {
 	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool {
-		return l.Runs == 0 || l.Outcome == Undecided || !such(l) ||
-			l.Outcome == Stops && (l.alone() || l.Sort == System)
+		// An outage because a whole system is down does not depend on the seed.
+		certainOutage := l.Outcome == Stops && (l.alone() || l.Sort == System)
+		noOutcome := l.Runs == 0 || l.Outcome == Undecided
+		return noOutcome || !selected(l) || certainOutage
 	})
 	round := uint64(1)
 	for _, l := range losses {
 		round += l.trials[0].events
 	}
-	if runs := min(most, 1+events/round); runs > 2 {
+	if runs := min(most, 1+events/round); runs >= runsForInterval {
 		return s.tryEach(losses, int(runs))
 	}
 	return nil
 }
 
-// tryEach brings some losses up to so many runs, and ranks all anew.
+// tryEach adds runs until each given failure has the given number, and then ranks all failures again.
 func (s *Study) tryEach(losses []*Loss, runs int) error {
 	for len(s.baselines) < runs && len(losses) > 0 {
 		s.addBaseline()
@@ -256,13 +273,21 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 		if err = s.work(some, total); err != nil {
 			break
 		} else if s.Interim != nil {
-			ranked := slices.Clone(s.losses) // their order decides between equal ranks later
+			ranked := slices.Clone(s.losses) // sorting in place would change how later ties are broken
 			rank(ranked)
 			s.Interim(s.result(ranked, false))
 		}
 	}
 	rank(s.losses)
 	return err
+}
+
+// expectedRuns estimates the final number of runs, so that progress does not reach 100% before the
+// repeated runs are planned.
+func (s *Study) expectedRuns() int64 {
+	const repeatedMax = 10 // usually only the rows of the table are repeated
+	failures := int64(len(s.losses))
+	return failures*cmp.Or(s.Replications, 1) + (runsMax-1)*min(repeatedMax, failures)
 }
 
 // job is one run of a loss.
@@ -272,7 +297,8 @@ type job struct {
 	trial       *sample
 }
 
-// work makes some runs side by side, and adds them to their losses.
+// work executes jobs in parallel. It adds their results in job order, so that scheduling cannot affect the
+// outcome. total is the number of runs planned so far.
 func (s *Study) work(jobs []job, total int64) error {
 	err := parallel.Each(len(jobs), s.Workers, func(i int) error {
 		j := &jobs[i]
@@ -284,13 +310,14 @@ func (s *Study) work(jobs []job, total int64) error {
 			first = &j.loss.trials[0]
 		}
 		e := j.loss.effort
-		e.provokes = first == nil
+		e.stressTest = first == nil
 		t, err := s.try(j.loss, j.replication, first, e)
 		if err != nil {
 			return fmt.Errorf("simulating the failure of %s, seed %d, run %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}
-		if j.trial = &t; s.Progress != nil {
-			s.Progress(s.done.Add(1), max(total, int64(len(s.losses))*cmp.Or(s.Replications, 1)+min(50, 5*int64(len(s.losses)))))
+		j.trial = &t
+		if s.Progress != nil {
+			s.Progress(s.done.Add(1), max(total, s.expectedRuns()))
 		}
 		return nil
 	})

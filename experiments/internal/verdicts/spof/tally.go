@@ -11,13 +11,13 @@ import (
 	"nines/sim"
 )
 
-// part names the requests of a load that ask for the same thing.
-type part struct{ load, asks string }
+// requestClass identifies the requests of one workload that have the same operation or endpoint.
+type requestClass struct{ load, requestType string }
 
-// count is how some work went. Only work that would wait for ever counts as Waiting.
+// count counts operations by their result. Waiting includes only work that would stay queued forever.
 type count struct {
 	judge.Counts
-	seconds float64 // that the fulfilled work took together
+	seconds float64 // total completion time of the completed operations
 }
 
 func (c count) served() float64  { return float64(c.Fulfilled()) }
@@ -27,7 +27,8 @@ func (c count) share() float64   { return c.served() / max(1, c.offered()) }
 func (c count) latency() float64 { return c.seconds / max(1, c.served()) }
 
 func (c *count) add(o *operation) {
-	if c.Add(o.Fate); o.Fate.Fulfilled() {
+	c.Add(o.Fate)
+	if o.Fate.Fulfilled() {
 		c.seconds += o.At.Sub(o.sent).Seconds()
 	}
 }
@@ -39,50 +40,52 @@ func (c count) plus(o count) count {
 	return count{c.Counts, c.seconds + o.seconds}
 }
 
-// excess returns how many more requests failed than at the rate of other ones. It is 0 if
-// that may be chance.
+// excess returns how many more requests failed than the error rate of other predicts, or 0 if the
+// difference is within Poisson noise. If other has no errors, every error counts.
 func (c count) excess(other count) float64 {
 	expected := float64(other.failed() / max(1, other.offered()) * c.offered())
-	if more := c.failed() - expected; other.failed() == 0 || more > 3*math.Sqrt(c.failed()+expected) {
+	if more := c.failed() - expected; other.failed() == 0 || more > noiseSigmas*math.Sqrt(c.failed()+expected) {
 		return more
 	}
 	return 0
 }
 
-// flow is the work of a part that has ended in a span of time, whenever it was sent, and the
-// growth of its backlog. So a worker that does a third of its work counts with a third, although
-// it gets to every message in the end.
+// flow is the work of a request class that finished in a time span, whenever it was sent, plus the growth
+// of its backlog. A worker that handles a third of the arrival rate thus counts as completing a third,
+// although it reaches every message eventually.
 type flow struct {
 	count
-	halves  [2]count // without the backlog
-	backlog *judge.Backlog
-	trend   judge.Trend
-	hidden  int64  // operations that were answered, and came to harm
-	system  string // where the last of them did
+	halves        [2]count // first and second half of the span, without the backlog
+	backlog       *judge.Backlog
+	trend         judge.Trend
+	asyncFailures int64  // operations that got a successful response, but whose work failed later
+	system        string // where the last of those failed
 }
 
-// behind returns where the work fails or waits, if most of it does so after its answer.
-func (f flow) behind() string {
+// asyncCulprit returns the system in which asynchronous work fails or is stuck, or "" unless such work accounts
+// for most of the errors.
+func (f flow) asyncCulprit() string {
 	switch waiting := f.Counts[judge.Waiting]; {
-	case 2*float64(waiting+f.hidden) <= f.failed():
+	case 2*float64(waiting+f.asyncFailures) <= f.failed():
 		return ""
-	case waiting > f.hidden:
+	case waiting > f.asyncFailures:
 		return f.backlog.System
 	}
-	return cmp.Or(f.system, f.backlog.System) // late work names none
+	return cmp.Or(f.system, f.backlog.System) // work that is merely late records no system
 }
 
-// flows has the flow of each part.
+// flows holds the flow of each request class.
 type flows struct {
-	parts []part // in the order of the loads
-	all   map[part]*flow
+	classes []requestClass // in the order of the loads
+	all     map[requestClass]*flow
 }
 
-func (f flows) of(p part) flow { return *cmp.Or(f.all[p], &flow{backlog: new(judge.Backlog)}) }
+// of returns the flow of a request class, which is empty if it had no requests.
+func (f flows) of(p requestClass) flow { return *cmp.Or(f.all[p], &flow{backlog: new(judge.Backlog)}) }
 
-// sum adds up the parts of a load; of all if the name is empty.
+// sum adds up the request classes of a workload, or of all workloads if load is empty.
 func (f flows) sum(load string) (sum count) {
-	for _, p := range f.parts {
+	for _, p := range f.classes {
 		if load == "" || p.load == load {
 			sum = sum.plus(f.all[p].count)
 		}
@@ -90,27 +93,29 @@ func (f flows) sum(load string) (sum count) {
 	return sum
 }
 
-func (w *watch) flows(from, to sim.Time) (flows, error) {
-	t := flows{all: make(map[part]*flow)}
+// flows measures each request class between two times.
+func (w *trackedWorld) flows(from, to sim.Time) (flows, error) {
+	t := flows{all: make(map[requestClass]*flow)}
 	err := w.each(0, to, func(o *operation) {
 		if o.At <= from {
 			return
 		}
-		f := t.all[o.part]
+		f := t.all[o.requestClass]
 		if f == nil {
 			f = &flow{backlog: judge.NewBacklog(from, to)}
-			t.parts, t.all[o.part] = append(t.parts, o.part), f
+			t.classes, t.all[o.requestClass] = append(t.classes, o.requestClass), f
 		}
-		if f.backlog.Add(o.sent, o.Result); o.At != sim.Never {
+		f.backlog.Add(o.sent, o.Result)
+		if o.At != sim.Never {
 			f.halves[min(1, 2*(o.At-from)/(to-from))].add(o)
 		}
 		if o.answered && o.Fate.Harm() {
-			f.hidden, f.system = f.hidden+1, cmp.Or(o.System, f.system)
+			f.asyncFailures, f.system = f.asyncFailures+1, cmp.Or(o.System, f.system)
 		}
 	})
 	for _, f := range t.all { // in any order
-		// Without a backlog behind the answers, the deadline bounds what can wait.
-		if f.count = f.halves[0].plus(f.halves[1]); w.defers {
+		f.count = f.halves[0].plus(f.halves[1])
+		if w.hasAsyncWork { // without asynchronous work, the deadline bounds the backlog
 			f.trend = f.backlog.Trend()
 		}
 		if f.trend >= judge.PilesUp {
@@ -120,11 +125,12 @@ func (w *watch) flows(from, to sim.Time) (flows, error) {
 	return t, err
 }
 
-// tally is how the requests went that were sent in a span of time.
+// tally holds the results of the requests that were sent in a time span. A flow, in contrast, selects
+// requests by when they finished.
 type tally struct {
 	count
 	sent, answered float64
-	failures       []sim.Time // when those that came to harm were sent, in order
+	failures       []sim.Time // send times of the failed requests, in order
 }
 
 // tallies has the tally of each load.
@@ -138,8 +144,8 @@ func (all tallies) requests() (sent, answered float64) {
 	return sent, answered
 }
 
-// tally counts the requests of each load, as they are known at a later instant.
-func (w *watch) tally(from, to, known sim.Time) (tallies, error) {
+// tally counts each workload's requests sent in [from, to), with their results as of the time known.
+func (w *trackedWorld) tally(from, to, known sim.Time) (tallies, error) {
 	all := make(tallies)
 	for _, l := range w.world.Scenario.Loads {
 		all[l.Name] = new(tally)
@@ -149,7 +155,8 @@ func (w *watch) tally(from, to, known sim.Time) (tallies, error) {
 			return
 		}
 		t := all[o.load]
-		if t.sent++; o.answered {
+		t.sent++
+		if o.answered {
 			t.answered++
 		}
 		if o.Fate != judge.Waiting {
@@ -162,37 +169,40 @@ func (w *watch) tally(from, to, known sim.Time) (tallies, error) {
 	return all, err
 }
 
-// nameParts tells some parts in few words: a load if all of its parts are among them.
-func nameParts(known, parts []part) (names []string) {
-	for i, p := range parts {
-		if slices.ContainsFunc(parts[:i], func(o part) bool { return o.load == p.load }) {
+// nameClasses returns one name per workload among classes: "users" if all its known classes are included,
+// and otherwise a form such as "users (write)".
+func nameClasses(known, classes []requestClass) (names []string) {
+	for i, p := range classes {
+		if slices.ContainsFunc(classes[:i], func(o requestClass) bool { return o.load == p.load }) {
 			continue
 		}
-		var asks []string
+		var types []string
 		all := true
 		for _, o := range known {
-			if o.load == p.load && slices.Contains(parts, o) {
-				asks = append(asks, o.asks)
+			if o.load == p.load && slices.Contains(classes, o) {
+				types = append(types, o.requestType)
 			} else if o.load == p.load {
 				all = false
 			}
 		}
-		if slices.Sort(asks); !all {
-			p.load += " (" + strings.Join(asks, ", ") + ")"
+		slices.Sort(types)
+		if !all {
+			p.load += " (" + strings.Join(types, ", ") + ")"
 		}
 		names = append(names, p.load)
 	}
 	return names
 }
 
-// recovered returns by when 99% of the failures were sent that the baseline did not have.
+// recovered returns the time by which 99% of the failed requests in excess of the baseline had been sent.
 func (t *tally) recovered(baseline *tally) sim.Time {
+	const percentile = 99 // so that a few stragglers do not determine the recovery time
 	before, excess := 0, len(t.failures)-len(baseline.failures)
 	for i, at := range t.failures {
 		for before < len(baseline.failures) && baseline.failures[before] <= at {
 			before++
 		}
-		if 100*(i+1-before) >= 99*excess {
+		if 100*(i+1-before) >= percentile*excess {
 			return at
 		}
 	}

@@ -17,88 +17,100 @@ import (
 	"nines/sim/dist"
 )
 
-// sample is one run of a loss.
+// sample is the result of one run of a failure.
 type sample struct {
 	Fate
-	loads       []loadCost
-	lostWrites  int64
-	differences caveat.List // from real products
-	events      uint64
-	down        bool // it is Undecided, and most requests failed in the end
-	thinned     bool
-	erratic     bool // chance may set off outages after its end
-	doubtful    bool // other weather may well give another outcome
-	otherwise   Fate // of a Harmless run, if the runs together show harm
+	loads         []loadCost
+	lostWrites    int64
+	differences   caveat.List // from real products
+	events        uint64      // cost of the run, including its warm-up
+	down          bool        // it is Undecided, and most requests failed in the end
+	reducedLoad   bool        // part of the run had a reduced load
+	erratic       bool        // random events could still trigger outages after the run ended
+	uncertain     bool        // another seed might give another outcome
+	ifSignificant Fate        // replaces Harmless if all runs together show a significant impact
 
-	provocation *trial.Provocation // nil unless it has survived, in a state that is worth one
+	stressResult *trial.Provocation // result of the stress test; nil if none was needed
 }
 
-// pair is a run and its baseline.
-type pair struct {
+// pairedRun is a run with a crash while it is in progress, together with the baseline that has the same seed.
+// It is used by one goroutine.
+type pairedRun struct {
 	*Study
 	loss          *Loss
-	first         *sample // of the loss; nil if this is it
-	run, baseline *watch
-	err           error
-	baselineEnd   sim.Time // that of the study, or where the load was first thin
+	first         *sample // the first run of this failure; nil during that run
+	run, baseline *trackedWorld
+	err           error    // the first simulation error, which ends the run
+	baselineEnd   sim.Time // Study.baselineEnd, or earlier once the load has been reduced
 	effort
-	thinning
+	loadReduction
 
-	// Since these instants no reaction is pending, and no expiry either; sim.Never while one is.
+	// reacted is the time since which no reaction (such as a failover) has been pending. expired is the
+	// time since which no expiry (such as a cache TTL) has been pending either. Both start as sim.Never.
 	reacted, expired sim.Time
-	relapses         int    // how often a reaction was pending again
-	warmUp           uint64 // events before the loss
-	queues           bool   // more requests wait for their turn than without the loss
-	waiting          int64  // requests that did so at the last look
-	wasShort         bool   // of pods, at some look
-	leak             trial.Leak
-	seen             view // at the last look
+	relapses         int         // how often a reaction was pending again
+	warmUp           uint64      // events before the loss
+	queues           bool        // clearly more requests are queued than in the baseline
+	waiting          int64       // queued requests at the last check
+	wasShort         bool        // pods were missing at some check
+	leak             trial.Leak  // a resource, such as threads, that hung requests may exhaust
+	seen             spanVerdict // the latest verdict
 }
 
-func (p *pair) now() sim.Time         { return p.run.world.Engine.Now() }
-func (p *pair) length() time.Duration { return p.now().Sub(sim.Time(p.at)) }
+func (p *pairedRun) now() sim.Time         { return p.run.world.Engine.Now() }
+func (p *pairedRun) length() time.Duration { return p.now().Sub(sim.Time(p.crashAt)) }
 
-// spent tells whether the run has used its share of so many events of the whole study.
-func (p *pair) spent(events uint64) bool {
+// recent returns the length of the final part of the run that represents its current state: a tenth (a heuristic).
+func (p *pairedRun) recent() time.Duration { return p.length() / 10 }
+
+// spent reports whether the run has used up its share of a study-wide event limit.
+func (p *pairedRun) spent(events uint64) bool {
 	return p.events() >= p.shareOf(events)
 }
 
-// events returns what the time since the loss has cost. A run in which nothing works is cheap, but
-// its baseline has to go as far.
-func (p *pair) events() uint64 {
-	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, min(p.now(), p.baselineEnd).Sub(sim.Time(p.at))).Seconds())))
+// events returns the cost of the run since the crash, or that of its baseline if greater. A run in which
+// everything is down is cheap, but its baseline must be simulated equally far.
+func (p *pairedRun) events() uint64 {
+	baselineLength := max(0, min(p.now(), p.baselineEnd).Sub(sim.Time(p.crashAt)))
+	baselineEvents := uint64(dist.Saturate(p.eventRate * baselineLength.Seconds()))
+	return max(p.run.world.Engine.Processed()-p.warmUp, baselineEvents)
 }
 
-// patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
-// of which may have to fail before it turns elsewhere.
-func (p *pair) patient() bool {
-	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.patience || p.spent(studyCareful)
+// gracePeriodOver reports whether errors have had enough time to end on their own, or waiting longer is too
+// expensive. The systems' Outlooks do not cover clients, each of which may have to fail once before it
+// switches machines.
+func (p *pairedRun) gracePeriodOver() bool {
+	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.gracePeriod || p.spent(studyCareful)
 }
 
-// try runs a loss once. first is its first run, or nil.
+// try performs one run of a failure. If reducing the load proves unsafe, it starts again and keeps the
+// full load for longer. first is the failure's first run, or nil.
 func (s *Study) try(l *Loss, replication int, first *sample, e effort) (sample, error) {
 	const longer = 2 // so that all attempts cost at most about twice the last one
 	for {
 		t, err := s.attempt(l, replication, first, e)
-		if !errors.Is(err, errMisled) {
+		if !errors.Is(err, errNeedsFullLoad) {
 			return t, err
 		}
-		e.realFor = longer * span(float64(t.Watched))
+		e.fullLoadFor = longer * fromSeconds(float64(t.Watched))
 	}
 }
 
 // without returns the stage with the crash of a loss.
 func (s *Study) without(l *Loss) experiments.Scenario {
 	stage := *s.stage
-	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
+	stage.Faults = []experiments.Fault{s.crash(l.Target, s.crashAt)}
 	return stage
 }
 
+// attempt simulates and evaluates one run. Exceeding an engine limit is not an error: it makes the outcome
+// Undecided.
 func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sample, err error) {
 	stage := s.without(l)
 	stage.Traced, stage.Recorded = l.stores != nil, l.stores
-	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
-	p.run, p.effort, p.baselineEnd = s.newWatchFrom(l.layout(), stage, replication), e, s.baselineEnd
+	p := &pairedRun{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
+	p.run = s.newWorldFrom(l.layout(), stage, replication)
+	p.effort, p.baselineEnd = e, s.baselineEnd
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
@@ -106,7 +118,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 			t.Unchecked = uncheckedIn(p.run.world)
 		}
 		t.down = t.Outcome == Undecided && p.isDown()
-		t.thinned = p.thinFrom > 0
+		t.reducedLoad = p.reducedFrom > 0
 		t.erratic = t.Outcome.survives() && p.run.driver.Erratic(p.steadyFrom(p.reacted))
 		if l.Sort != System && product.Possible(&stage) {
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
@@ -123,28 +135,32 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	return t, p.err
 }
 
-// finish provokes a run that has been judged, and counts its lost writes, which ends it.
-func (p *pair) finish(t *sample) error {
-	if !p.provokes || !t.Outcome.survives() || !p.run.driver.MayCollapse() {
+// finish stress-tests the run if needed, and counts its lost writes. Both disturb the simulation, so the
+// outcome must already be in t.
+func (p *pairedRun) finish(t *sample) error {
+	needsStressTest := p.stressTest && t.Outcome.survives() && p.run.driver.MayCollapse()
+	if !needsStressTest {
 		t.lostWrites, _ = p.lostWrites()
 		return nil
 	}
-	found, err := p.provoke()
-	if t.provocation = &found; err != nil {
+	found, err := p.stress()
+	t.stressResult = &found
+	if err != nil {
 		return err
 	}
 	if lost, inDoubt := p.lostWrites(); lost == 0 && !inDoubt {
 		return nil
 	}
-	// A stall can cause a failover, too. Only the same run without it tells what the loss has cost.
-	unprovoked, err := p.attempt(p.loss, 0, nil, effort{realFor: p.realFor})
+	// The stress test may itself have caused a failover. Repeat the run without it, to count only the
+	// writes lost to the crash.
+	unprovoked, err := p.attempt(p.loss, 0, nil, effort{fullLoadFor: p.fullLoadFor})
 	t.lostWrites = unprovoked.lostWrites
 	return err
 }
 
-// follow runs the world until the outcome is clear, or the allowance is used up.
-func (p *pair) follow() Fate {
-	w, d, changed := p.run.world, p.run.driver, sim.Time(p.at)
+// follow simulates the crash and continues until the outcome is clear or the simulation limit is reached.
+func (p *pairedRun) follow() Fate {
+	w, d, changed := p.run.world, p.run.driver, sim.Time(p.crashAt)
 	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
 		return Fate{Outcome: Undecided, Why: "there was no leader to crash at the time of the failure"}
 	}
@@ -154,14 +170,16 @@ func (p *pair) follow() Fate {
 		wait.Events = p.warmUp + p.shareOf(studyMax)
 	}
 	_, _, err := judge.Settle(w, wait)
-	if p.err = cmp.Or(p.err, err); p.seen.Why != "" {
+	p.err = cmp.Or(p.err, err)
+	if p.seen.Why != "" {
 		p.seen.Outcome = Undecided
 	}
 	return p.seen.Fate
 }
 
-// awaited looks at the run, and returns what it has to go on for.
-func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
+// awaited is called by judge.Settle after each step. It updates the verdict in p.seen and returns what the
+// run must still wait for. The zero Pending ends the run.
+func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 	reaction, expiry := p.pending(prospect)
 	if p.Watch == 0 {
 		p.leak = p.run.driver.Leak()
@@ -170,87 +188,107 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	p.noteTimers(prospect, reaction)
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
-	hopeless := reaction.Until > p.latest() && p.spent(studyCareful/4)
-	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag && !hopeless {
-		p.seen.Why, requests.Until = "the run reached the simulation limit before the end of the measurement window", sim.Time(p.at+p.horizon+p.lag)
+	// Give up early on a reaction that cannot finish within the run.
+	const giveUpEvents = studyCareful / 4
+	hopeless := reaction.Until > p.latest() && p.spent(giveUpEvents)
+	const queueNoise = 5 // requests that may be queued by chance (a heuristic)
+	p.queues = prospect.Waiting > queueNoise+2*p.usuallyWaiting
+	if p.length() < p.horizon+p.deadline && !hopeless {
+		p.seen.Why = "the run reached the simulation limit before the end of the measurement window"
+		requests.Until = sim.Time(p.crashAt + p.horizon + p.deadline)
 		return cmp.Or(open, requests)
 	}
-	if p.repeats() {
+	if p.matchesFirstRun() {
 		return judge.Pending{}
 	}
-	// What expires can only do harm, so a load that is stopped need not wait for it.
-	if p.seen = p.since(p.reacted, prospect.Cycle); p.seen.Outcome == Stops {
-		p.seen.partial, open = p.seen.partial || expiry.Cause != judge.Settled, reaction
+	// An expiry can only make things worse, so an outage is final without waiting for it.
+	p.seen = p.assessSince(p.reacted, prospect.Cycle)
+	if p.seen.Outcome == Stops {
+		p.seen.partial = p.seen.partial || expiry.Cause != judge.Settled
+		open = reaction
 	} else if p.expired != p.reacted {
-		p.seen = p.since(p.expired, prospect.Cycle)
+		p.seen = p.assessSince(p.expired, prospect.Cycle)
 	}
 	if open.Cause != judge.Settled {
-		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the failure, too early to observe " + open.String()
+		p.seen.Why = "the run ended " + sim.FormatDuration(ceilSeconds(p.length())) + " after the failure, too early to observe " + open.String()
 		p.seen.futile = hopeless || open.Until > p.latest() && p.spent(studyCareful)
 	}
-	if p.leak.Rising && p.seen.Outcome != Stops && p.seen.Why == "" {
+	seemsToSurvive := p.seen.Outcome != Stops && p.seen.Why == ""
+	if p.leak.Rising && seemsToSurvive {
 		p.seen.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up"
 	}
-	if p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.most {
+	finished := p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.maxLength
+	if finished {
 		return judge.Pending{}
 	}
-	if open.Cause == judge.Settled { // a few requests may be enough now, however long it took to get here
-		requests.Until = p.now().Add(max(p.lag, p.now().Sub(max(p.expired, p.run.driver.RealSince()))/3))
+	if open.Cause == judge.Settled {
+		// Only more requests are needed. Step by a third of the time in steady state, not of the whole run.
+		steadyFor := p.now().Sub(max(p.expired, p.run.driver.RealSince()))
+		requests.Until = p.now().Add(max(p.deadline, steadyFor/3))
 	}
 	return cmp.Or(open, requests)
 }
 
-// enough tells whether the last view ends the run. It gets a margin, the larger the more is in doubt.
-func (p *pair) enough(prospect judge.Prospect) bool {
-	switch v := &p.seen; {
+// enough reports whether the run may end with its latest verdict. The more likely the verdict is to
+// change, the longer the run continues as a safety margin.
+func (p *pairedRun) enough(prospect judge.Prospect) bool {
+	const partialGracePeriods = 4 // extra time to learn which other request classes are down (a heuristic)
+	v := &p.seen
+	mayLeak := v.Outcome != Stops && p.leak.System != ""
+	othersUnclear := v.partial && p.length() < partialGracePeriods*p.gracePeriod
+	cachesCold := v.Outcome != Harmless && prospect.Cold > 0
+	noFailoverTarget := p.loss.alone() && v.Failing == 1 && prospect.Silent == nil
+	switch {
 	case v.Why != "":
 		return v.futile
 	case p.Watch > 0:
 		return p.length() >= p.Watch
-	case v.Outcome != Stops && p.length() < p.vigil:
+	case v.Outcome != Stops && p.length() < p.soakTime:
 		return false
-	case v.Outcome != Stops && p.leak.System != "" && !p.spent(studyCareful): // a slow leak may not have shown yet
+	case mayLeak && !p.spent(studyCareful): // a slow leak may not have shown yet
 		return false
-	case v.partial && p.length() < 4*p.patience, v.Outcome != Harmless && prospect.Cold > 0:
+	case othersUnclear, cachesCold:
 		return p.spent(studyCareful)
 	case v.Outcome == Stops && p.loss.Sort == System: // the status does not depend on it
 		return true
-	case v.Outcome == Stops && p.loss.alone() && v.Failing == 1 && prospect.Silent == nil: // clients have nobody to turn to
+	case v.Outcome == Stops && noFailoverTarget:
 		return true
-	case v.Outcome == Degrades && v.Behind != "": // work that piles up may come to hold up the rest
+	case v.Outcome == Degrades && v.Behind != "": // a growing backlog may eventually block other work
 		return p.spent(studyCareful)
 	case v.Outcome != Harmless || v.strained:
-		return p.patient()
+		return p.gracePeriodOver()
 	}
-	// A short view can miss a small share that fails, so the time before it must be quiet too.
-	return p.patient() || p.spent(studyCheap) && p.look(sim.Time(p.at+p.length()/2)).Outcome == Harmless
+	// A short span can miss a low error rate, so the whole second half of the run must be healthy.
+	return p.gracePeriodOver() || p.spent(studyCheap) && p.assess(sim.Time(p.crashAt+p.length()/2)).Outcome == Harmless
 }
 
-// pending returns the reaction and the expiry that are still to come, and notes since when none is.
-func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
+// pending returns the reaction (such as a failover) and the expiry (such as a cache TTL) that the run must
+// still wait for. It updates p.reacted and p.expired.
+func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
 	w, now := p.run.world, p.now()
 	reaction = prospect.Pending(judge.Reacting, judge.Counting)
-	if reaction.Cause == judge.Counting && prospect.Cycle > 0 && p.length() > max(time.Hour, 10*prospect.Cycle) &&
-		p.look(sim.Time(p.at+p.length()/3)).Outcome == Stops {
-		reaction = judge.Pending{} // a crash loop never ends, and it has served nobody in many rounds
+	const cyclesMax = 10 // a heuristic
+	loopsForever := reaction.Cause == judge.Counting && prospect.Cycle > 0 && p.length() > max(time.Hour, cyclesMax*prospect.Cycle)
+	if loopsForever && p.assess(sim.Time(p.crashAt+p.length()/3)).Outcome == Stops {
+		reaction = judge.Pending{} // a crash loop never settles, and the outage has lasted many cycles
 	}
 	if p.catchesUp(prospect.Waiting) && reaction.Cause == judge.Settled {
 		reaction = judge.Pending{Cause: judge.Counting}
 	}
 	for _, system := range prospect.Silent {
-		if until := w.Settled(sim.Time(p.at), system).Add(guess(p.stage, system)); until > now {
+		if until := w.Settled(sim.Time(p.crashAt), system).Add(guessReactionTime(p.stage, system)); until > now {
 			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
 		}
 	}
 	for i, system := range w.Systems {
-		// What expires in a backlog is work that waits, and that is judged already.
+		// Expiry in a queue affects only queued work, which the backlog trend already accounts for.
 		if _, holds := system.Instance.(judge.Holder); !holds && prospect.Outlooks[i].ExpiresTo > max(now, expiry.Until) {
 			expiry = judge.Pending{Cause: judge.Expiring, System: system.Name, Until: prospect.Outlooks[i].ExpiresTo}
 		}
 	}
-	if p.Watch > 0 {
+	if p.Watch > 0 { // the last third of the user's observation time counts as the steady state
 		reaction, expiry = judge.Pending{}, judge.Pending{}
-		if until := sim.Time(p.at + p.Watch - p.Watch/3); now < until {
+		if until := sim.Time(p.crashAt + p.Watch - p.Watch/3); now < until {
 			reaction = judge.Pending{Cause: judge.Reacting, Until: until}
 		}
 	}
@@ -261,76 +299,84 @@ func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending)
 	} else if p.reacted != sim.Never && p.relapses < relapsesMax {
 		p.reacted, p.relapses = sim.Never, p.relapses+1
 	}
-	if p.expired = max(p.reacted, min(p.expired, now)); expiry.Cause != judge.Settled {
+	p.expired = max(p.reacted, min(p.expired, now))
+	if expiry.Cause != judge.Settled {
 		p.expired = sim.Never
 	}
 	return reaction, expiry
 }
 
-// catchesUp tells whether a long queue has become shorter since the last look. Requests that miss
-// their deadline in it do not fail for good.
-func (p *pair) catchesUp(waiting int64) bool {
+// catchesUp reports whether a long queue has shrunk since the previous call. Timeouts in a draining queue
+// are temporary, so the run should wait for it.
+func (p *pairedRun) catchesUp(waiting int64) bool {
 	const (
-		long     = 100 // requests, far beyond the chance queue of a machine that keeps up
-		progress = 0.98
+		long     = 100  // requests; far more than queue by chance at a machine that keeps up
+		progress = 0.98 // the queue must shrink by 2% (a heuristic)
 	)
 	before := p.waiting
 	p.waiting = waiting
 	return before > long+2*p.usuallyWaiting && float64(waiting) < progress*float64(before) && !p.spent(studyCareful)
 }
 
-// steadyFrom returns from when requests show a world that has settled. The first third of a run never counts.
-func (p *pair) steadyFrom(settled sim.Time) sim.Time {
-	return max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
+// steadyFrom returns when the steady state begins: one deadline after the systems settled, and never
+// within the first third of the time since the crash.
+func (p *pairedRun) steadyFrom(settled sim.Time) sim.Time {
+	return max(min(settled, p.now()).Add(p.deadline), sim.Time(p.crashAt+p.length()/3))
 }
 
-// since returns the view of the time after the world has settled. That has to hold a whole cycle,
-// and several jobs one after another.
-func (p *pair) since(settled sim.Time, cycle time.Duration) view {
+// assessSince returns the verdict on the steady state. There is none until that state has lasted for several
+// jobs and for one whole cycle of any periodic behaviour, such as an open circuit breaker's.
+func (p *pairedRun) assessSince(settled sim.Time, cycle time.Duration) spanVerdict {
 	if p.Watch > 0 {
 		cycle = 0
 	}
 	from := p.steadyFrom(settled)
-	least := max(time.Second, 4*p.job)
-	tooSoon := p.now().Sub(from) < max(least, cycle, p.length()/10)
-	if p.thinFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state
+	const jobsMin = 4 // a heuristic
+	least := max(time.Second, jobsMin*p.jobTime)
+	tooSoon := p.now().Sub(from) < max(least, cycle, p.recent())
+	if p.reducedFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state
 		tooSoon = p.now().Sub(from) < cycle
-		from = max(from, p.run.driver.RealSince().Add(p.lag))
+		from = max(from, p.run.driver.RealSince().Add(p.deadline))
 		tooSoon = tooSoon || p.now().Sub(from) < max(least, p.horizon/2)
 	}
 	if tooSoon {
-		return view{Fate: Fate{Why: "the run ended too soon after the systems reached a steady state"}}
+		return spanVerdict{Fate: Fate{Why: "the run ended too soon after the systems reached a steady state"}}
 	}
-	return p.look(from)
+	return p.assess(from)
 }
 
-// repeats tells whether a later run has come to where the first one ended. It need not show again
-// that this state lasts.
-func (p *pair) repeats() bool {
+// matchesFirstRun reports whether a repeated run has reached the outcome of the first run. It can then end early,
+// because the first run has shown that this state lasts. It updates p.seen.
+func (p *pairedRun) matchesFirstRun() bool {
 	switch {
-	case p.first == nil || p.first.doubtful:
+	case p.first == nil || p.first.uncertain:
 		return false
 	case p.first.Outcome == Undecided:
 		p.seen.Fate = p.first.Fate
 		return true
 	}
-	p.seen = p.look(sim.Time(p.at + p.length()/2))
+	p.seen = p.assess(sim.Time(p.crashAt + p.length()/2))
 	v, first := &p.seen, p.first.Outcome
 	agrees := v.Outcome == first || v.Outcome == Harmless && first == Recovers
-	return v.Why == "" && !v.strained && agrees && (v.Outcome == Stops || !p.leak.Rising)
+	isClear := v.Why == "" && !v.strained
+	isStable := v.Outcome == Stops || !p.leak.Rising
+	return isClear && agrees && isStable
 }
 
-// tallies counts the requests of both that were sent between two times since the loss.
-func (p *pair) tallies(from, to time.Duration) (run, baseline tallies) {
-	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, max(p.length()-p.lag, min(p.horizon, p.length()/2))))
+// tallies counts the requests that the run and its baseline sent between two offsets from the crash.
+// Unless the run is very short, it excludes the last deadline, whose requests may still be in flight.
+func (p *pairedRun) tallies(from, to time.Duration) (run, baseline tallies) {
+	resolved := max(p.length()-p.deadline, min(p.horizon, p.length()/2))
+	begin, end := sim.Time(p.crashAt+from), sim.Time(p.crashAt+min(to, resolved))
 	run, err := p.run.tally(begin, end, p.now())
 	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.baselineEnd))
 	p.err = cmp.Or(p.err, err, other)
 	return run, baseline
 }
 
-// lostWrites ends the run, and counts the confirmed writes that the loss has certainly cost.
-func (p *pair) lostWrites() (n int64, inDoubt bool) {
+// lostWrites ends the simulation and counts the acknowledged writes that are certainly lost. inDoubt
+// reports that more may be.
+func (p *pairedRun) lostWrites() (n int64, inDoubt bool) {
 	if p.loss.stores == nil || p.seen.Outcome == Stops {
 		return 0, false
 	}
