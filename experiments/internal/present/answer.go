@@ -13,8 +13,8 @@ import (
 	"nines/experiments/internal/platform/untrusted"
 )
 
-// Format numbers the layout of the folders of year, find, spof and hunt. Format 1 recorded no number.
-// Format 3 has ranked caveats, and the losses of regions.
+// Format is the version of the results folders of year, find, spof and hunt. Version 1 did not record its
+// number. Version 3 added ranked caveats and region failures.
 const Format = 3
 
 // The files of these folders.
@@ -26,7 +26,8 @@ const (
 	FoundFile    = "found.yaml"
 )
 
-// Stamp says what wrote a document, and what it doubted in the files of the scenario.
+// Stamp is the header of a stored result: its format, the program that wrote it, and the warnings about
+// the scenario.
 type Stamp struct {
 	Format   int64    `json:"format"`
 	Tool     string   `json:"tool"`
@@ -39,7 +40,7 @@ func (s Stamp) Warned() []string { return s.Warnings }
 // Maker names the program that wrote the document.
 func (s Stamp) Maker() string { return tool.Describe(s.Tool) }
 
-// Answer is what year, find, spof or hunt has left in a folder.
+// Answer is a stored result of year, find, spof or hunt, which can be printed and plotted again.
 type Answer interface {
 	Maker() string
 	Warned() []string
@@ -47,11 +48,12 @@ type Answer interface {
 	Figure() figures.Drawn
 }
 
-// Folder returns a file of a folder by its name.
+// Folder reads a file of a results folder by name.
 type Folder func(name string) ([]byte, error)
 
-// parse reads a document that must have some keys. It may be a stranger's, so it loses all
-// that a terminal would act upon.
+// parse decodes a JSON file of a results folder and checks that it has the required keys. The file may be
+// untrusted, so terminal control characters are removed. A newer format is reported in preference to the
+// decoding errors that it causes.
 func parse[T any](folder Folder, name string, keys ...string) (*T, error) {
 	raw, err := folder(name)
 	if err != nil {
@@ -76,12 +78,13 @@ func parse[T any](folder Folder, name string, keys ...string) (*T, error) {
 	return into, nil
 }
 
-// printable also undoes what an editor or git does to a file on Windows.
+// printable makes the text of a file safe for a terminal. It also removes the byte order mark and CRLF
+// line endings that Windows tools may add.
 func printable(raw []byte) string {
 	return document.Printable(strings.ReplaceAll(strings.TrimPrefix(string(raw), "\ufeff"), "\r\n", "\n"))
 }
 
 func damaged(name, why string) error { return fmt.Errorf("%s is damaged: %s", name, why) }
 
-// interruptedNote stands in the answer of a command that did not come to its end.
+// interruptedNote marks the partial result of an interrupted command.
 const interruptedNote = "Interrupted: this is what was known so far."

@@ -13,10 +13,11 @@ import (
 	"nines/sim/words"
 )
 
-// Brief is the answer for one variant in the sentences of the terminal, for a page to lay out.
+// Brief is the result for one variant as the lab's designer shows it. It has the same English sentences as
+// the terminal, split up so that the browser can lay them out.
 type Brief struct {
-	Gist     string   // a few words
-	Facts    []string // that must stand beside the gist wherever it is shown
+	Gist     string   // the result in a few words
+	Facts    []string // short qualifications that must be shown wherever Gist is
 	Headline string
 	Rows     []BriefRow
 	Notes    []string
@@ -33,18 +34,21 @@ type BriefRow struct {
 	System string // of a bottleneck
 }
 
-// SpofBrief leaves out the losses that do no harm.
+// SpofBrief summarizes a search for single points of failure, omitting failures without impact. whole is
+// false while the search is still running.
 func SpofBrief(r *spof.Result, whole bool) Brief {
 	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: notesOn(r)}
-	switch partly := r.Singles(spof.Degrades); {
+	partly := r.Singles(spof.Degrades)
+	allRecover := partly == nil && r.Singles(spof.Undecided) == nil
+	switch {
 	case r.Status == spof.Found:
 		b.Gist = words.Agree(len(r.Points), "Single point of failure: ", "Single points of failure: ") + lossLabels(r.Singles(spof.Stops))
 	case r.Regions(spof.Stops) != nil:
 		b.Gist = "Lasting outage after losing " + anyLoss(r.Regions(spof.Stops), namesInSentence)
-	case r.PodLosses() != nil && partly == nil && r.Singles(spof.Undecided) == nil:
+	case r.PodLosses() != nil && allRecover:
 		l := r.PodLosses()[0]
 		b.Gist = "Loses every pod of " + some(words.Quoted(l.AllPodsOf), namesInAside) + " along with " + targetName(l)
-	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
+	case !whole && allRecover:
 		b.Gist = fmt.Sprintf("No lasting outage in the first %d of %d failures", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
 		b.Gist = "Undecided"
@@ -71,7 +75,8 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	return b
 }
 
-// YearBrief has few notes on an interrupted year, because most of them need the whole estimate.
+// YearBrief summarizes a yearly estimate. An interrupted estimate gets fewer notes, because most notes
+// need the final numbers.
 func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
@@ -118,8 +123,8 @@ func YearBrief(y OneYear) Brief {
 	return b
 }
 
-// earlyGist is for first trials, whose bounds may reach from 0% to 100%. The modes that are still
-// untried can only add to the downtime that was found.
+// earlyGist summarizes an estimate whose bounds may still span 0% to 100%. It gives a best case, because
+// failure modes that are not yet simulated can only add downtime.
 func earlyGist(r *year.Result) string {
 	if r.BadMinutes.Value <= 0 {
 		return "No downtime found yet"
@@ -127,12 +132,14 @@ func earlyGist(r *year.Result) string {
 	return fmt.Sprintf("About %s nines at best", nines(r, r.BadMinutes.Value))
 }
 
-// triedModes counts those of one fault, because most overlaps never need a trial.
+// triedModes reports how many failure modes have been simulated. It ignores overlapping faults, most of
+// which never need a simulation.
 func triedModes(r *year.Result) string {
 	var tried, all int
 	for _, m := range r.Modes {
 		if m.PerYear > 0 && !m.Meeting {
-			if all++; m.Tried {
+			all++
+			if m.Tried {
 				tried++
 			}
 		}
@@ -140,7 +147,8 @@ func triedModes(r *year.Result) string {
 	return fmt.Sprintf("failure modes simulated: %d of %d", tried, all)
 }
 
-// ninesOf rounds down. Where no request has failed, it gives the worst that may be.
+// ninesOf states availability as a number of nines, rounded down. If no request failed, it states the
+// lower bound.
 func ninesOf(r *year.Result) string {
 	if r.BadMinutes.Value <= 0 {
 		return fmt.Sprintf("At least %s nines", nines(r, r.BadMinutes.High+r.Omitted.BadMinutes))
@@ -148,7 +156,8 @@ func ninesOf(r *year.Result) string {
 	return fmt.Sprintf("%s nines", nines(r, r.BadMinutes.Value))
 }
 
-// MostBrief has only the ends and the bottleneck of a search that goes on.
+// MostBrief summarizes a capacity search. While the search is running (whole is false), it gives only the
+// current bounds and the bottleneck.
 func MostBrief(known *find.Limit, whole bool) Brief {
 	c := new(Capacity)
 	c.Take([]*find.Limit{known})

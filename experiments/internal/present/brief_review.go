@@ -13,7 +13,7 @@ type ReviewBrief struct {
 	Capacity      string     // empty until the review is finished
 }
 
-// BriefIn words a review that may still go on.
+// BriefIn summarizes a review, which may still be running, in the given language.
 func (r *Review) BriefIn(l language.Language) (b ReviewBrief) {
 	v := r.view(l)
 	var doubt string

@@ -13,7 +13,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Page is a text for people under construction.
+// Page accumulates human-readable output, formatted for a terminal or as Markdown for the manual.
 type Page struct {
 	strings.Builder
 	out     io.Writer
@@ -40,7 +40,7 @@ const (
 	columnsMost  = 100
 )
 
-// Print ends the page.
+// Print writes the accumulated text to the output.
 func (p *Page) Print() error { return p.Style.Print(p.out, p.String()) }
 
 // Line prints one line.
@@ -83,8 +83,8 @@ func (p *Page) Paragraphs(words string) {
 // say prints paragraphs in the language of the page.
 func (p *Page) say(english string) { p.Paragraphs(p.Language.Text(english)) }
 
-// lesson prints a text of a scenario's author as it was laid out, if there is
-// room.
+// lesson prints a scenario author's text with its original line breaks, or rewraps it if any line is too
+// wide.
 func (p *Page) lesson(words string) {
 	words = p.Language.Text(words)
 	for line := range strings.Lines(words) {
@@ -108,6 +108,7 @@ type kind int
 
 const headingMark = "# "
 
+// kindOf classifies a line of the markup that Paragraphs accepts.
 func kindOf(line string) kind {
 	switch {
 	case strings.TrimSpace(line) == "":
@@ -144,21 +145,24 @@ func (p *Page) block(of kind, lines []string) {
 	}
 }
 
-// bound is a percent sign that stays with its number.
+// bound is a percent sign after a no-break space, so that wrapping keeps it with its number.
 const bound = "\u00a0%"
 
-// Wrap breaks a text into lines of at most so many columns.
+// Wrap collapses white space and breaks the text into lines no wider than columns.
 func (p *Page) Wrap(words string, columns int) string {
 	words = strings.ReplaceAll(strings.Join(strings.Fields(words), " "), " %", bound)
 	return strings.ReplaceAll(p.Language.Wrap(words, columns), bound, " %")
 }
 
+// A definition is a term and its meaning, separated by at least two spaces. A continuation is an
+// indented line that extends the meaning.
 var (
 	definition   = regexp.MustCompile(`^( *\S+(?: \S+)*) {2,}(\S+(?: \S+)*)$`)
 	continuation = regexp.MustCompile(`^ {2,}(\S+(?: \S+)*)$`)
 )
 
-// definitions reads terms with their meanings; nil if lines are anything else.
+// definitions parses lines as rows of a term and its meaning. It returns nil if any line does not fit that
+// form.
 func definitions(lines []string) (rows []table.Row) {
 	for _, line := range lines {
 		if parts := definition.FindStringSubmatch(line); parts != nil {
@@ -175,8 +179,8 @@ func definitions(lines []string) (rows []table.Row) {
 	return rows
 }
 
-// roomLeast is what the last column of a table needs; where there is less, its
-// cells stand below the others.
+// roomLeast is the narrowest readable width of a table's last column. With less room, each last cell is
+// printed below its row.
 const roomLeast = 20
 
 // Table prints rows whose last column is wrapped where the terminal ends.
@@ -203,6 +207,7 @@ func (p *Page) Table(header table.Row, rows []table.Row) {
 	p.Verbatim(t.Render())
 }
 
+// widest returns the display width of the widest cell in a column.
 func widest(rows []table.Row, column int) (columns int) {
 	for _, row := range rows {
 		if column < len(row) {

@@ -26,13 +26,13 @@ type Review struct {
 	Advice       remedy.Advice `json:"changes"`
 	ImprovedFile string        `json:"improvedFile,omitempty"` // in the folder; empty without remedies
 
-	Study *year.Study `json:"-"` // of the year, from which the remedies go on; nil in a stored review
+	Study *year.Study `json:"-"` // reused by the search for remedies; nil in a stored review
 
 	Capacity   *Capacity `json:"capacity,omitempty"`   // of the design as it is; nil if it is not known
-	Load       float64   `json:"load,omitempty"`       // today's value of the path of Capacity, in its unit
-	NoCapacity string    `json:"noCapacity,omitempty"` // why it cannot be found
+	Load       float64   `json:"load,omitempty"`       // the scenario's current value of Capacity.Path
+	NoCapacity string    `json:"noCapacity,omitempty"` // why the capacity could not be determined
 
-	// Unfinished tells that remedies or the capacity are still missing. The year may be whole.
+	// Unfinished means that remedies or the capacity are still missing. The verdict may already be final.
 	Unfinished bool `json:"unfinished,omitempty"`
 
 	Variants []*Review `json:"variants,omitempty"` // all that were reviewed, if there are several

@@ -35,7 +35,7 @@ func (r *Review) Markdown(src Source) []byte {
 	return d.Markdown()
 }
 
-// document has only what stands above the variants.
+// document starts the report with its title and the table that compares the variants.
 func (r *Review) document(src Source) layout.Document {
 	d := src.document(wording{src.Language}.say("Design review"), r.Stamp, r.Seed)
 	d.Sections = append(d.Sections, src.comparisonSection(r.yearViews(src.Language)))

@@ -12,7 +12,8 @@ import (
 	"nines/experiments/report"
 )
 
-// Reviews joins those of the variants of one scenario. The result has the values of the first.
+// Reviews combines the reviews of a scenario's variants. The top-level fields are those of the first
+// variant.
 func Reviews(each []*Review) *Review {
 	if len(each) == 1 {
 		return each[0]
@@ -31,7 +32,7 @@ func (r *Review) All() []*Review {
 	return []*Review{r}
 }
 
-// OfVariant returns the review of one, or nil.
+// OfVariant returns the review of the named variant, or nil.
 func (r *Review) OfVariant(name string) *Review {
 	if i := slices.IndexFunc(r.All(), func(one *Review) bool { return one.Variant == name }); i >= 0 {
 		return r.All()[i]
@@ -42,7 +43,8 @@ func (r *Review) OfVariant(name string) *Review {
 // Best returns the review of the variant that the year command would show.
 func (r *Review) Best() *Review { return r.OfVariant(bestYear(r.years().All()).Variant) }
 
-// years returns the part that the year command has too.
+// years converts the review to a result of nines year, so that both commands share their figure, caveats
+// and JUnit cases.
 func (r *Review) years() *AllYears {
 	y := &AllYears{Stamp: r.Stamp, Scenario: r.Scenario, Hash: r.Hash, Seed: r.Seed, OneYear: r.OneYear, AxesLeftOut: r.AxesLeftOut, RankedCaveats: r.RankedCaveats}
 	for _, one := range r.Variants {
@@ -51,7 +53,7 @@ func (r *Review) years() *AllYears {
 	return y
 }
 
-// Qualify records what the review is of, and ranks its caveats. Each variant gets its own too.
+// Qualify records which scenario was reviewed and ranks the caveats, both overall and for each variant.
 func (r *Review) Qualify(file *experiments.File) {
 	for _, one := range r.Variants {
 		one.Qualify(file)
@@ -81,10 +83,11 @@ func AxesOf(file *experiments.File) (paths []string) {
 	return paths
 }
 
-// Figure is that of the year.
+// Figure returns the same downtime chart as nines year.
 func (r *Review) Figure() figures.Drawn { return r.years().Figure() }
 
-// Expectations returns those of the year. An unfinished review also has an undecided one.
+// Expectations returns the JUnit cases of nines year. An unfinished review adds an undecided case, so that
+// it does not look complete.
 func (r *Review) Expectations() *report.Document {
 	d := r.years().Expectations()
 	for _, one := range r.All() {
@@ -104,7 +107,8 @@ func ReadReview(folder Folder) (*Review, error) {
 		return nil, err
 	}
 	for _, one := range r.All() {
-		if one == nil || one != r && one.Variants != nil {
+		isOneDesign := one != nil && (one == r || one.Variants == nil)
+		if !isOneDesign {
 			return nil, damaged(ReviewFile, "a variant is not the review of one design")
 		}
 		if why := cmp.Or(one.flaw(), adviceFlaw(one.Advice)); why != "" {
@@ -114,14 +118,15 @@ func ReadReview(folder Folder) (*Review, error) {
 	return r, nil
 }
 
-// adviceFlaw says why stored advice cannot be right. It is empty if it can.
+// adviceFlaw returns why stored advice is inconsistent, or "" if it is valid.
 func adviceFlaw(a remedy.Advice) string {
+	claimsGoalMet := a.Improved != nil && a.Improved.Met
 	switch {
 	case a.Status == "":
 		return "its changes have no status"
 	case slices.ContainsFunc(a.Remedies, func(r remedy.Remedy) bool { return len(r.Changes) == 0 }):
 		return "a remedy changes nothing"
-	case a.Improved != nil && a.Improved.Met && exceeds(a.Improved.Judged()):
+	case claimsGoalMet && exceeds(a.Improved.Judged()):
 		return "it says that its changes meet the goal, and its numbers do not"
 	}
 	return ""

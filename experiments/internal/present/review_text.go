@@ -15,16 +15,17 @@ import (
 // reviewLines leaves room for the names of the files and a prompt on a screen of 24 lines.
 const reviewLines = 20
 
-// fullness says how many things of each sort a terminal names.
-type fullness struct{ modes, remedies, limits int }
+// detailLevel is how many failure modes, remedies and remaining limits the terminal output lists.
+type detailLevel struct{ modes, remedies, limits int }
 
-// fullnesses go from the fullest text to the shortest.
-var fullnesses = []fullness{{4, 5, 2}, {3, 4, 1}, {3, 3, 1}, {2, 3, 1}, {2, 2, 1}, {2, 1, 1}, {1, 1, 1}, {0, 1, 1}, {0, 1, 0}}
+// detailLevels is ordered from most to least detailed. Tell uses the first level that fits the screen.
+var detailLevels = []detailLevel{{4, 5, 2}, {3, 4, 1}, {3, 3, 1}, {2, 3, 1}, {2, 2, 1}, {2, 1, 1}, {1, 1, 1}, {0, 1, 1}, {0, 1, 0}}
 
-// Tell prints as much of the review as fits on a screen. Of several variants it compares all, and tells of the best.
+// Tell prints as much of the review as fits on one screen. With several variants, it compares them all and
+// gives details of the best.
 func (r *Review) Tell(p *Page) {
 	var text string
-	for _, d := range fullnesses {
+	for _, d := range detailLevels {
 		draft := &Page{Style: p.Style, Language: p.Language}
 		draft.review(r, d)
 		if text = draft.String(); strings.Count(text, "\n") <= reviewLines {
@@ -34,7 +35,8 @@ func (r *Review) Tell(p *Page) {
 	p.Verbatim(text)
 }
 
-// Opening returns the verdict on one variant for somebody who waits for the rest.
+// Opening returns the verdict on one variant, to be shown while remedies and capacity are still being
+// computed.
 func (r *Review) Opening(l language.Language) string {
 	v := r.view(l)
 	v.unfinished = false // the rest is under way, and not interrupted
@@ -44,7 +46,7 @@ func (r *Review) Opening(l language.Language) string {
 // opening is the verdict with its numbers and leading caveats.
 func (v yearView) opening() string {
 	text := paragraph(v.headline(), v.numbersInWords(), v.qualification(), v.doubt())
-	if v.year.Unmodelled() { // the numbers are those of another design
+	if v.year.Unmodelled() { // the numbers would not describe the user's architecture
 		text = paragraph(v.headline(), v.qualification())
 	}
 	if v.year.Variant == "" {
@@ -53,7 +55,7 @@ func (v yearView) opening() string {
 	return v.say("Variant {1}: {2}", v.name(v.year.Variant), text)
 }
 
-// NoImprovedFile says why a folder has none.
+// NoImprovedFile says why the results folder has no improved.yaml.
 func (r *Review) NoImprovedFile(l language.Language) string {
 	w := wording{l}
 	if r.Unfinished {
@@ -62,7 +64,9 @@ func (r *Review) NoImprovedFile(l language.Language) string {
 	return w.say("none, because no change is recommended")
 }
 
-func (p *Page) review(r *Review, d fullness) {
+// review prints the verdict, the largest causes of downtime, the remedies and the capacity at one level of
+// detail.
+func (p *Page) review(r *Review, d detailLevel) {
 	if len(r.All()) > 1 {
 		p.cells(r.variantsOnScreen(wording{p.Language}))
 	}
@@ -107,11 +111,12 @@ func (r *Review) variantsOnScreen(w wording) layout.Table {
 	return t
 }
 
-// largestModes has up to so many of those that cause downtime.
+// largestModes tabulates the failure modes with the most downtime, in no more than most rows.
 func (v yearView) largestModes(most int) layout.Table {
 	t := layout.Table{Columns: []string{v.say("Largest causes"), v.say("Downtime, min a year")}}
 	for _, m := range v.year.Modes {
-		if len(t.Rows) < most && m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value {
+		matters := m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value
+		if len(t.Rows) < most && matters {
 			name := v.Part("mode", m.RiskName)
 			if v.target(m) != "" {
 				name = v.say("{1}: {2}", name, v.target(m))
@@ -122,7 +127,7 @@ func (v yearView) largestModes(most int) layout.Table {
 	return t
 }
 
-// cells prints a table without its details and bars.
+// cells prints a report table on the terminal, without its empty columns, detail lines and bars.
 func (p *Page) cells(t layout.Table) {
 	columns := t.Filled()
 	if columns == nil {

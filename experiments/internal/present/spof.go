@@ -25,7 +25,7 @@ const (
 	PageFile = "report.html"
 )
 
-// Weaknesses is the answer of spof, and what spof --json prints.
+// Weaknesses is the result of nines spof for all variants. It is also the document that --json prints.
 type Weaknesses struct {
 	Stamp
 	Scenario     string         `json:"scenario"`
@@ -40,6 +40,7 @@ type Weaknesses struct {
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all variants
 }
 
+// statuses lists the statuses from best to worst.
 var statuses = []spof.Status{spof.None, spof.Unknown, spof.Found}
 
 // Take sets the results of the variants. The worst one gives the verdict.
@@ -73,7 +74,8 @@ func (w *Weaknesses) All() []*spof.Result {
 	return []*spof.Result{w.Result}
 }
 
-// ReadSpof reads the folder of spof.
+// ReadSpof reads a results folder of spof. It rejects a file whose status contradicts its outcomes,
+// because the code that words the result relies on their agreement.
 func ReadSpof(folder Folder) (*Weaknesses, error) {
 	w, err := parse[Weaknesses](folder, SpofFile, "seed", "status", "singlePoints", "losses")
 	if err != nil {
@@ -83,8 +85,7 @@ func ReadSpof(folder Folder) (*Weaknesses, error) {
 		switch {
 		case r == nil || slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l == nil || !slices.Contains(spof.Outcomes, l.Outcome) }):
 			return nil, damaged(SpofFile, "an entry of `losses` has no valid outcome")
-		case !slices.Contains(statuses, r.Status), (r.Status == spof.Found) != (r.Singles(spof.Stops) != nil),
-			r.Status == spof.None && r.Singles(spof.Undecided) != nil:
+		case !statusMatchesOutcomes(r):
 			return nil, damaged(SpofFile, "its status contradicts the outcomes in `losses`")
 		}
 	}
@@ -92,6 +93,20 @@ func ReadSpof(folder Folder) (*Weaknesses, error) {
 		w.Qualify(new(experiments.File))
 	}
 	return w, nil
+}
+
+// statusMatchesOutcomes reports whether a stored status is valid and follows from the stored outcomes.
+func statusMatchesOutcomes(r *spof.Result) bool {
+	hasOutage := r.Singles(spof.Stops) != nil
+	switch r.Status {
+	case spof.Found:
+		return hasOutage
+	case spof.Unknown:
+		return !hasOutage
+	case spof.None:
+		return !hasOutage && r.Singles(spof.Undecided) == nil
+	}
+	return false
 }
 
 // Qualify ranks the caveats of the file and of all variants.
@@ -105,10 +120,12 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 	w.RankedCaveats = ranked(WithoutWindow(file), all)
 }
 
+// spofVerdict converts a status for ranking caveats: those that could overturn the verdict come first.
 func spofVerdict(r *spof.Result) caveat.Verdict {
 	return map[spof.Status]caveat.Verdict{spof.None: caveat.Passed, spof.Found: caveat.Failed}[r.StrictStatus()]
 }
 
+// spofCaveats returns the ranked caveats of one variant. Old results folders have them only as sentences.
 func spofCaveats(r *spof.Result) caveat.List {
 	all := r.Caveats
 	if all == nil {
@@ -129,6 +146,7 @@ func (w *Weaknesses) Headline() string {
 	return text
 }
 
+// weakness returns the opening paragraph for one variant.
 func weakness(r *spof.Result) string { return strings.Join(weaknessSentences(r), " ") }
 
 // weaknessSentences returns the verdict on a variant, and then what qualifies it.
@@ -146,7 +164,8 @@ func weaknessSentences(r *spof.Result) []string {
 	return slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" })
 }
 
-// findings says what stops a load. Some of its sentences may be empty, but not the first.
+// findings returns the sentences that state the verdict and name any lasting outages. The first is the
+// headline and is never empty; the others may be.
 func findings(r *spof.Result) []string {
 	switch points, fatal := r.Singles(spof.Stops), fatalRegions(r); {
 	case r.Status == spof.Found:
@@ -165,7 +184,7 @@ func findings(r *spof.Result) []string {
 			pods = podFindings(r.PodLosses())
 		}
 		return append([]string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}, pods...)
-	case fatal != "": // the reader must not stop at an all-clear
+	case fatal != "": // first, because a reader might stop at "No single point of failure"
 		return append([]string{fatal, "No single machine or site causes such an outage."}, podFindings(r.PodLosses())...)
 	case r.PodLosses() != nil:
 		return append(podFindings(r.PodLosses()), "No machine or site failure caused a lasting outage.")
@@ -173,11 +192,12 @@ func findings(r *spof.Result) []string {
 	return []string{"No single point of failure: no machine or site failure caused a lasting outage."}
 }
 
-// lesserHarm tells of the worst single loss that stops no load. It may be empty.
+// lesserHarm describes the worst machine or site failure short of a lasting outage: one with lasting
+// errors, or else the slowest recovery. It may return "".
 func lesserHarm(r *spof.Result) string {
 	if partly := r.Singles(spof.Degrades); partly != nil {
 		conjunction := "But"
-		if outages(r) != "" { // which has begun with that word
+		if outages(r) != "" { // the previous sentence already begins with "But"
 			conjunction = "And"
 		}
 		text := fmt.Sprintf("%s if %s fails, %s.", conjunction, lossName(partly[0]), lastingErrors(partly[0]))
@@ -194,14 +214,16 @@ func lesserHarm(r *spof.Result) string {
 	return ""
 }
 
-// outages warns of single losses that take a load down for long, unless findings has told of
-// their pods. It is empty if there are none.
+// outages warns of machine and site failures that cause a long but temporary outage. It skips those that
+// findings already reports as losing all pods, and returns "" if none remain.
 func outages(r *spof.Result) string {
 	var losses []*spof.Loss
 	var loads []string
 	for _, l := range r.Losses {
 		isTold := l.AllPodsOf != nil && l.Outcome == spof.Recovers && (l.Gathered != nil || r.SurvivesAll())
-		if down := l.Outages(); l.Single() && down != nil && !isTold {
+		down := l.Outages()
+		needsWarning := l.Single() && down != nil && !isTold
+		if needsWarning {
 			losses = append(losses, l)
 			for _, h := range down {
 				loads = words.Once(loads, h.Load)
@@ -218,7 +240,7 @@ func outages(r *spof.Result) string {
 	return "But nearly all requests" + whose + " fail for a minute or more if " + anyLoss(losses, namesInSentence) + " fails."
 }
 
-// harmedLoad returns the load whose harm is shown, unless all lose the same share.
+// harmedLoad returns the name of the worst-affected workload, or "" if all are affected equally.
 func harmedLoad(l *spof.Loss) string {
 	worst := l.WorstLoad()
 	if slices.ContainsFunc(l.Loads, func(h spof.LoadHarm) bool { return h.Cost().Value < worst.Cost().Value }) {
@@ -227,7 +249,7 @@ func harmedLoad(l *spof.Loss) string {
 	return ""
 }
 
-// some lists names, but not more than so many.
+// some lists up to most names and counts the rest: "a, b and 3 more".
 func some(names []string, most int) string {
 	if len(names) <= most {
 		return words.List(names, "and")
@@ -235,7 +257,7 @@ func some(names []string, most int) string {
 	return words.Some(names, most)
 }
 
-// percent prints a share, and does not round it to all or nothing.
+// percent formats a share as a percentage without the sign. It prints 0 or 100 only if that is exact.
 func percent(share stats.Number) string {
 	switch p := 100 * float64(share); {
 	case p == 0 || p == 100:
@@ -247,7 +269,7 @@ func percent(share stats.Number) string {
 	}
 }
 
-// roughly prints seconds with two or three digits.
+// roughly formats a duration to whole seconds, or to tenths below 10s. It never prints zero.
 func roughly(seconds stats.Number) string {
 	d := time.Duration(float64(seconds) * 1e9)
 	if d >= 10*time.Second {
@@ -256,7 +278,7 @@ func roughly(seconds stats.Number) string {
 	return sim.FormatDuration(max(100*time.Millisecond, d.Round(100*time.Millisecond)))
 }
 
-// outcome tells what became of the loads.
+// outcome returns the "outcome" cell of a failure: its steady state, followed by any side effects.
 func outcome(l *spof.Loss) (text string) {
 	switch l.Outcome {
 	case spof.Stops:
@@ -294,6 +316,7 @@ func outcome(l *spof.Loss) (text string) {
 	return text
 }
 
+// harm returns the "requests lost" cell of a failure, with a confidence interval if several runs give one.
 func harm(l *spof.Loss) string {
 	h := l.Cost()
 	if l.Outcome == spof.Unjudged {
@@ -305,7 +328,7 @@ func harm(l *spof.Loss) string {
 	return fmt.Sprintf("%s%% [%s, %s]", percent(h.Value), percent(h.Low), percent(h.High))
 }
 
-// summary is the answer for a variant in a few words.
+// summary returns a variant's cell in the table that compares variants.
 func summary(r *spof.Result) string {
 	switch partly, fatal := r.Singles(spof.Degrades), r.Regions(spof.Stops); {
 	case r.Status == spof.Found:
@@ -357,7 +380,8 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 }
 
-// notesOn returns what the table does not say.
+// notesOn returns the notes below the table: likely causes, useful flags, and a warning if the baseline
+// itself has errors.
 func notesOn(r *spof.Result) (notes []string) {
 	if r.Status == spof.Found && r.Why != "" {
 		notes = append(notes, "There may be more: "+r.Why+".")
@@ -373,7 +397,8 @@ func notesOn(r *spof.Result) (notes []string) {
 	if len(r.Baselines) > 0 {
 		worst = slices.MinFunc(r.Baselines, func(a, b spof.LoadYield) int { return cmp.Compare(a.Yield, b.Yield) })
 	}
-	if worst.Yield < 0.999 && r.Horizon > 0 {
+	const healthyYield = 0.999 // a baseline with three nines needs no comment
+	if worst.Yield < healthyYield && r.Horizon > 0 {
 		notes = append(notes, "Even with no failure, only "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" succeed.")
 	}
 	return notes

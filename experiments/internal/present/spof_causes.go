@@ -8,7 +8,8 @@ import (
 	"nines/sim/words"
 )
 
-// defaultBalancers says what the blamed machines are that the scenario does not name. It is empty if there are none.
+// defaultBalancers explains single points of failure that are implicit load balancers, which users will
+// not find in their scenario. It returns "" if there are none.
 func defaultBalancers(r *spof.Result) string {
 	blamed := slices.DeleteFunc(r.Singles(spof.Stops), func(l *spof.Loss) bool { return !l.DefaultBalancer })
 	switch len(blamed) {
@@ -20,14 +21,14 @@ func defaultBalancers(r *spof.Result) string {
 	return "The machines " + lossNames(blamed, namesInSentence) + " are load balancers that nines puts in front of their services by default."
 }
 
-// causeNotes says why single losses do lasting harm, as far as that is known.
+// causeNotes explains why machine and site failures cause lasting errors, and which setting would help.
 func causeNotes(r *spof.Result) (notes []string) {
 	partly := r.Singles(spof.Degrades)
 	if slices.ContainsFunc(slices.Concat(r.Singles(spof.Stops), partly), func(l *spof.Loss) bool { return l.DefaultBalancer }) {
 		notes = append(notes, "By default, a service has one load balancer per site. For a redundant pair, set `balancers: 2`. For client-side load balancing, set `balancer: caller`.")
 	}
-	// A site also takes machines that no request needs. So a system is blamed only if the loss of
-	// one of its machines does harm by itself.
+	// A site failure also takes down machines that no request needs. A missing health check is therefore
+	// blamed only if crashing one machine of that system causes lasting errors on its own.
 	var systems []string
 	for _, l := range partly {
 		if slices.Contains(l.Unchecked, l.System) {

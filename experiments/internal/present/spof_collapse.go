@@ -7,7 +7,8 @@ import (
 	"nines/experiments/internal/verdicts/spof"
 )
 
-// collapseWarning names the losses after which the system can collapse. It is empty if it cannot.
+// collapseWarning names the failures after which the stress test caused an overload collapse. It returns
+// "" if no stress test did.
 func collapseWarning(r *spof.Result) string {
 	switch fragile := r.Fragile(); {
 	case r.Collapse != nil:
@@ -34,7 +35,8 @@ func flappingWarning(r *spof.Result) string {
 	return ""
 }
 
-// collapseClause is what the outcome of a loss says of a collapse, or of flapping.
+// collapseClause returns the suffix of an "outcome" cell that reports overload collapse or flapping, or
+// "".
 func collapseClause(l *spof.Loss) string {
 	switch {
 	case l.Collapse == nil && l.MayFlap:
@@ -49,7 +51,8 @@ func collapseClause(l *spof.Loss) string {
 	return "; risks overload collapse"
 }
 
-// collapseNotes explains a collapse, and names the losses that were not provoked.
+// collapseNotes defines overload collapse if one was found, and names the failures that were not
+// stress-tested.
 func collapseNotes(r *spof.Result) (notes []string) {
 	if r.Collapse != nil || slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Collapse != nil }) {
 		notes = append(notes, "An overload collapse (metastable failure) sustains itself after its trigger has ended: try fewer retries, shorter queues or more machines.")

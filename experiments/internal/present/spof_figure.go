@@ -10,7 +10,8 @@ import (
 	"nines/plots"
 )
 
-// Figure draws the harm of the losses that the table shows.
+// Figure draws a bar for each failure in the table. The row names also go into a CSV file, so they must
+// stay stable.
 func (w *Weaknesses) Figure() figures.Drawn {
 	file, shown := experiments.File{Name: w.Scenario}, spof.Shown(w.Losses)
 	f := plots.Bars{
@@ -34,7 +35,8 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		} else if l.MayFlap {
 			says = "may flap"
 		}
-		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossLabel(l) + ": " + says, Value: h}), max(f.Provenance.N, int(l.Runs))
+		f.Rows = append(f.Rows, plots.Row{Name: lossLabel(l) + ": " + says, Value: h})
+		f.Provenance.N = max(f.Provenance.N, int(l.Runs))
 	}
 	if shown == nil {
 		f.Caption, f.Rows = "No failure was simulated.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}

@@ -11,7 +11,8 @@ import (
 	"nines/sim/words"
 )
 
-// Page returns the answer with all losses, as HTML. worst is a run of the first loss, or nil.
+// Page returns the HTML report, which lists every failure. worst is a run of the top-ranked failure for
+// the diagram, or nil.
 func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation) []byte {
 	src := Source{File: file}
 	d := src.document("Single points of failure", w.Stamp, w.Seed)
@@ -32,8 +33,8 @@ func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation
 	return d.HTML()
 }
 
-// tone agrees with the exit code, but is good only if no loss takes every pod of a deployment, does
-// lasting harm or may do so.
+// tone returns the colour of the verdict. It is Bad exactly if a single point of failure was found, and
+// Good only if there are no lasting errors, long outages, lost deployments or risks of collapse either.
 func (w *Weaknesses) tone() layout.Tone {
 	doubtful := slices.Concat(w.Singles(spof.Degrades), w.Regions(spof.Degrades), w.Fragile(), w.Flapping(), w.PodLosses())
 	isSound := w.StrictStatus() == spof.None && len(doubtful) == 0 && w.Collapse == nil && outages(w.Result) == ""
@@ -53,6 +54,7 @@ func (w *Weaknesses) comparisonSection() (s layout.Section) {
 	return s
 }
 
+// verdictSection returns the verdict on one variant, with its warnings and notes.
 func (w *Weaknesses) verdictSection() (s layout.Section) {
 	sentences := weaknessSentences(w.Result)
 	if w.Interrupted {
@@ -67,7 +69,8 @@ func (w *Weaknesses) verdictSection() (s layout.Section) {
 	return s
 }
 
-// weakPartsSection draws a variant. seen is a run of its first loss, or nil.
+// weakPartsSection draws the architecture of a variant and marks its weak systems. seen is a run of its
+// top-ranked failure, or nil.
 func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments.Observation) layout.Section {
 	section := layout.Section{Title: "Architecture"}
 	if !architecture.Drawable(s) {
@@ -97,7 +100,7 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 	return section
 }
 
-// lossesSection has each loss with the command that repeats it, and the remaining caveats.
+// lossesSection lists each failure with the command that reproduces it, and then the lower-ranked caveats.
 func (w *Weaknesses) lossesSection() layout.Section {
 	s := layout.Section{Title: "Impact of each failure"}
 	t := layout.Table{Columns: []string{"What fails", "Requests lost in " + roughly(w.Horizon), "Outcome", "Runs"}}
@@ -120,7 +123,8 @@ func (w *Weaknesses) lossesSection() layout.Section {
 	return s
 }
 
-// harmCell is empty if the loss was not judged.
+// harmCell shows the share of requests lost as a number and a bar. It is empty if the failure was not
+// evaluated.
 func harmCell(l *spof.Loss) (c layout.Cell) {
 	if l.Outcome == spof.Unjudged {
 		return c

@@ -10,8 +10,8 @@ import (
 	"nines/sim/words"
 )
 
-// podFindings tells of the worst of some losses that take all pods of a deployment, and how to
-// prevent it. Some of its sentences may be empty, but not the first.
+// podFindings describes the first of the ranked failures that take down all pods of a deployment, and how
+// to prevent it. Any sentence but the first may be empty.
 func podFindings(losses []*spof.Loss) []string {
 	if len(losses) == 0 {
 		return nil
@@ -20,11 +20,13 @@ func podFindings(losses []*spof.Loss) []string {
 	return []string{podsPlace(worst), podsHarm(worst), otherDeployments(losses), podsRemedy(worst)}
 }
 
-// gatherings is podFindings beside a graver finding. It leaves out what the scenario itself shows.
+// gatherings is a shorter podFindings, for use after a more serious finding. It covers only pods
+// concentrated by earlier outages, which a reader cannot see in the scenario.
 func gatherings(r *spof.Result) []string {
 	return podFindings(slices.DeleteFunc(r.PodLosses(), func(l *spof.Loss) bool { return l.Gathered == nil }))
 }
 
+// podsPlace says where all the pods run, and which earlier outages moved them there.
 func podsPlace(l *spof.Loss) string {
 	if l.Gathered == nil {
 		return fmt.Sprintf("Every pod of %s runs on %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l))
@@ -39,7 +41,8 @@ func podsPlace(l *spof.Loss) string {
 	return fmt.Sprintf("All pods of %s end up on %s after an outage of %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l), some(earlier, namesInSentence))
 }
 
-// podsHarm is empty if the harm lasts, because lesserHarm tells of that.
+// podsHarm says for how long requests fail when the pods are lost. It returns "" for lasting errors, which
+// lesserHarm reports.
 func podsHarm(l *spof.Loss) string {
 	switch {
 	case l.Outcome == spof.Degrades:
@@ -52,7 +55,8 @@ func podsHarm(l *spof.Loss) string {
 	return "If those pods are lost, requests fail for " + roughly(l.Recovered) + "."
 }
 
-// otherDeployments names those that the first of some losses spares. It may be empty.
+// otherDeployments names the deployments that lose all pods in some failure other than the first, or
+// returns "".
 func otherDeployments(losses []*spof.Loss) string {
 	var others []string
 	for _, l := range losses {

@@ -7,7 +7,7 @@ import (
 	"nines/sim/words"
 )
 
-// fatalRegions names the regions whose loss stops a load. It is empty if there are none.
+// fatalRegions names the regions whose failure causes a lasting outage, or returns "".
 func fatalRegions(r *spof.Result) string {
 	fatal := r.Regions(spof.Stops)
 	if fatal == nil {
@@ -20,7 +20,8 @@ func fatalRegions(r *spof.Result) string {
 	return text
 }
 
-// regionDoubts returns what else qualifies an all-clear.
+// regionDoubts qualifies "no single point of failure" if a region failure is undecided or causes lasting
+// errors.
 func regionDoubts(r *spof.Result) (sentences []string) {
 	if r.Status != spof.None {
 		return nil

@@ -36,7 +36,7 @@ func (s Subject) What() string {
 // kinds are the kinds of subjects, in the order of lists.
 var kinds = []string{"scenario", "system", "product", "fault", "measure", "distribution", "formula", "figure", "topic"}
 
-// Catalog knows the subjects of a vocabulary.
+// Catalog lists everything that nines list and nines explain know for a registry.
 type Catalog struct{ Registry *experiments.Registry }
 
 // Names returns the name of each Subject.
@@ -47,14 +47,16 @@ func (c Catalog) Names() (names []string) {
 	return names
 }
 
-// Called returns the subjects of a name: the idea before what shows it.
+// Called returns all subjects with the given name. Topics and kinds of systems come first, ahead of a
+// lesson that is named after them.
 func (c Catalog) Called(name string) (found []Subject) {
 	if name == "modeling" { // the American spelling
 		name = "modelling"
 	}
 	for _, s := range c.subjects(func(lesson string) bool { return lesson == name }) {
+		isConcept := s.Kind == "topic" || s.Kind == "system"
 		switch {
-		case s.Name == name && (s.Kind == "topic" || s.Kind == "system"):
+		case s.Name == name && isConcept:
 			found = slices.Insert(found, 0, s)
 		case s.Name == name:
 			found = append(found, s)
@@ -66,8 +68,8 @@ func (c Catalog) Called(name string) (found []Subject) {
 // Subjects returns everything that can be explained.
 func (c Catalog) Subjects() []Subject { return c.subjects(func(string) bool { return true }) }
 
-// subjects leaves out the lessons that are not wanted, because to decode them all takes
-// most of the time of an explanation.
+// subjects returns all subjects except the lessons that wanted rejects. Parsing every lesson would
+// dominate the time of nines explain.
 func (c Catalog) subjects(wanted func(lesson string) bool) []Subject {
 	var all []Subject
 	for _, name := range c.Registry.Shipped(experiments.Lessons) {
@@ -131,7 +133,7 @@ func (c Catalog) measures() (all []Subject) {
 	return all
 }
 
-// owners returns the kinds of systems that have such a measure of their own.
+// owners returns the kinds of systems that define a measure matching the predicate.
 func (c Catalog) owners(is func(*experiments.Measure) bool) (names []string) {
 	for _, s := range c.Registry.Systems {
 		if slices.ContainsFunc(s.Measures, is) {
@@ -141,8 +143,8 @@ func (c Catalog) owners(is func(*experiments.Measure) bool) (names []string) {
 	return names
 }
 
-// Shipped is a scenario of the library. It is decoded only when it is told: that takes much
-// longer than to read its title.
+// Shipped returns the subject for a built-in scenario. It reads only the title; the much slower decoding
+// waits until the scenario is explained.
 func (c Catalog) Shipped(name string) Subject {
 	title := ""
 	if n := c.written(name).Get("title"); n != nil {
@@ -159,7 +161,7 @@ func (c Catalog) Shipped(name string) Subject {
 	}}
 }
 
-// written returns a scenario of the library as its author wrote it; nil if that is no YAML.
+// written returns the YAML tree of a built-in scenario, or nil if it does not parse.
 func (c Catalog) written(name string) *document.Node {
 	raw, _ := c.Registry.Open(experiments.Lessons, name)
 	parsed, err := document.Parse(name, raw)
@@ -169,7 +171,7 @@ func (c Catalog) written(name string) *document.Node {
 	return parsed.Root
 }
 
-// firstSentence cuts a text behind its first full stop or colon.
+// firstSentence returns the text up to its first full stop, colon or semicolon.
 func firstSentence(text string) string { return intro.CutAt(text, ". ", ": ", "; ") }
 
 // unitWords says how a measure is printed and pooled.
@@ -188,11 +190,11 @@ var unitWords = map[experiments.Unit]struct{ result, pooling string }{
 
 const ofSums = "It is a ratio. For several runs, the sum of the numerators is divided by the sum of the denominators."
 
-// topic is something worth explaining that no registry knows of.
+// topic is a help text about a concept or command, as opposed to an entry of the registry.
 type topic struct{ name, sentence, text string }
 
-// topics returns all of them, by name. A topic is a file named after it: a
-// sentence for lists, an empty line, and the text in the form of Page.Paragraphs.
+// topics returns all topics, sorted by name. Each is a file texts/NAME.txt with a one-line summary, an
+// empty line, and a body in the markup of Page.Paragraphs.
 func topics() (all []topic) {
 	entries, err := texts.ReadDir("texts")
 	if err != nil {

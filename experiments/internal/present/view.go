@@ -19,7 +19,8 @@ import (
 // wording makes sentences in one language.
 type wording struct{ language.Language }
 
-// say takes a literal format, so that a test can find each one in the catalog.
+// say translates a format and fills its placeholders {1}, {2} and so on. The format must be a string
+// literal, because a test scans the source to check that each one is translated.
 func (w wording) say(format string, values ...string) string { return w.Format(format, values...) }
 
 // name sets off a name that the user chose, so that it cannot be read as a word of the sentence.
@@ -55,7 +56,7 @@ func (w wording) list(names []string) string {
 	return w.say("{1}, {2}", names[0], w.list(names[1:]))
 }
 
-// few is list for names that may be too many to read.
+// few is like list, but shortens a long list to "a, b, c and 5 more".
 func (w wording) few(names []string) string {
 	const shown = 3
 	if len(names) <= shown+1 {
@@ -64,7 +65,7 @@ func (w wording) few(names []string) string {
 	return w.list(append(names[:shown:shown], w.say("{1} more", words.Grouped(len(names)-shown))))
 }
 
-// span prints the ends of an interval. It is empty if they look the same.
+// span formats a range as "low to high", or returns "" if both ends are equal.
 func (w wording) span(low, high string) string {
 	if low == high {
 		return ""
@@ -72,7 +73,8 @@ func (w wording) span(low, high string) string {
 	return w.say("{1} to {2}", low, high)
 }
 
-// estimate prints a value and its interval. Near a limit they have more digits.
+// estimate formats a value and its confidence interval, with enough digits to tell them from the given
+// limits.
 func (w wording) estimate(e year.Estimate, limits ...float64) (value, interval string) {
 	return rough(e.Value, limits...), w.span(rough(e.Low, limits...), rough(e.High, limits...))
 }
@@ -93,6 +95,7 @@ func paragraph(sentences ...string) string {
 func exactPercent(share float64) string { return fmt.Sprintf("%.10g%%", 100*share) }
 func roughPercent(share float64) string { return roughPlain(100*share) + "%" }
 
+// toneOf returns the colour of a verdict. A goal that is neither met nor missed is undecided.
 func toneOf(met, missed bool) layout.Tone {
 	switch {
 	case missed:
@@ -103,17 +106,18 @@ func toneOf(met, missed bool) layout.Tone {
 	return layout.Open
 }
 
-// yearView words the year of one variant.
+// yearView turns the yearly estimate of one variant into sentences and report sections. The year and
+// review commands share it.
 type yearView struct {
 	wording
-	year    OneYear // with the numbers that decide its goal
-	whole   OneYear // as it was estimated
+	year    OneYear // the numbers that the goal applies to, which may include asynchronous work
+	whole   OneYear // the original estimate, with both yield and fulfilled
 	caveats caveat.List
 
 	// Only a review knows these.
-	unfinished bool
-	neverCrash []string
-	providers  []string // systems whose machines only stand for somebody else's service
+	unfinished bool     // remedies or capacity are missing
+	neverCrash []string // systems and load balancers without a crash rate
+	providers  []string // systems that model an external service
 }
 
 func newYearView(one OneYear, caveats caveat.List, l language.Language) yearView {
@@ -138,7 +142,7 @@ func (v yearView) cause(m year.Mode) string {
 	return v.say(`the fault "{1}" on {2}`, risk, v.target(m))
 }
 
-// causeNamed is cause for the name of a mode of some year.
+// causeNamed is like cause, but looks up the failure mode by name in the given result.
 func (v yearView) causeNamed(name string, in *year.Result) string {
 	all := in.Judged().Modes
 	if i := slices.IndexFunc(all, func(m year.Mode) bool { return m.Name == name }); i >= 0 {
@@ -147,7 +151,8 @@ func (v yearView) causeNamed(name string, in *year.Result) string {
 	return v.say(`"{1}"`, v.Part("mode", name))
 }
 
-// target names the machines that a mode hits. It is empty if they are not of one system.
+// target describes the machines that a failure mode hits and the pods on them. It may be empty, as for a
+// site outage.
 func (v yearView) target(m year.Mode) string {
 	pods := modes.Extent(m.Pods).Template()
 	if pods == "" {
@@ -156,6 +161,8 @@ func (v yearView) target(m year.Mode) string {
 	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, v.name(m.Deployment)))
 }
 
+// machinesHit describes the machines of a failure mode by role, such as the leader of "db". It returns ""
+// unless they belong to one system.
 func (v yearView) machinesHit(m year.Mode) string {
 	switch {
 	case m.System == "":

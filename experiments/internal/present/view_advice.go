@@ -32,10 +32,10 @@ type RemedyText struct {
 	Edits     []remedy.Edit
 }
 
-// AdviceIn words what to change.
+// AdviceIn returns the recommended and rejected changes as text in the given language.
 func (r *Review) AdviceIn(l language.Language) AdviceText { return r.view(l).advice() }
 
-// reviewView words the review of one variant.
+// reviewView extends yearView with the remedies and the capacity of one variant.
 type reviewView struct {
 	yearView
 	review *Review
@@ -67,7 +67,8 @@ func (v reviewView) advice() AdviceText {
 	return text
 }
 
-// improvement is the year with all remedies. It is empty if there are none.
+// improvement states the availability with all recommended changes applied, and whether that meets the
+// goal. It returns "" if no change is recommended.
 func (v reviewView) improvement() string {
 	a := v.review.Advice
 	if a.Improved == nil {
@@ -79,7 +80,7 @@ func (v reviewView) improvement() string {
 	}
 	share, _ := v.availability(r)
 	text := v.say("With {1}, availability is {2} and downtime is {3}.", changes, share, v.minutesAYear(r.BadMinutes))
-	if hasOnlyBounds(r) { // these allow for more than the interval of the downtime does
+	if hasOnlyBounds(r) { // the availability bounds include unobserved failures, and would not match the downtime
 		text = v.say("With {1}, downtime is {2}.", changes, v.minutesAYear(r.BadMinutes))
 	}
 	switch {
@@ -102,11 +103,12 @@ func (v yearView) minutesAYear(e year.Estimate) string {
 	return v.withInterval(v.say("{1} minutes a year", value), interval)
 }
 
-// status says why the search for remedies has ended, unless improvement does.
+// status says why the search for remedies ended. It returns "" if the improvement or the limits already
+// make that clear.
 func (v reviewView) status() string {
 	hasRemedies := len(v.review.Advice.Remedies) > 0
 	switch status := v.review.Advice.Status; {
-	case status == remedy.NotNeeded && v.review.Advice.Limits != nil: // they say what is missed
+	case status == remedy.NotNeeded && v.review.Advice.Limits != nil: // the limits name the missed expectation
 	case status == remedy.NotNeeded:
 		return v.say("Nothing needs to change for this goal. Set a higher --goal to see what to improve next.")
 	case status == remedy.Exhausted && v.refused() != "":
@@ -127,7 +129,8 @@ func (v reviewView) status() string {
 	return ""
 }
 
-// refused names a remedy that only its harm rules out, if the search has found nothing else.
+// refused names the first remedy that was rejected for a side effect, which the user may be willing to
+// accept. It returns "" unless the search ran out of remedies.
 func (v reviewView) refused() string {
 	a := v.review.Advice
 	i := slices.IndexFunc(a.Rejected, func(r remedy.Remedy) bool { return r.Rejection == remedy.Harmful && len(r.Drawbacks) > 0 })
@@ -138,7 +141,8 @@ func (v reviewView) refused() string {
 	return paragraph(v.say("Rejected: {1}.", text.Title), text.Drawbacks[0])
 }
 
-// newDifferences are those from real products that only the improved design meets.
+// newDifferences returns the known differences from real products that affect the improved design but not
+// the original.
 func (v reviewView) newDifferences() (all []string) {
 	if v.review.Advice.Improved == nil {
 		return nil
@@ -152,6 +156,7 @@ func (v reviewView) newDifferences() (all []string) {
 	return all
 }
 
+// remedy describes one recommended or rejected remedy.
 func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	text := RemedyText{Saves: v.gain(r), Machines: v.machines(r.Machines), Rejection: v.rejection(r.Rejection), Edits: r.Edits}
 	if r.Balancers > 0 && r.Machines > 1 {
@@ -174,7 +179,8 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	return text
 }
 
-// titles has one for each change, or for the same change to many systems.
+// titles returns a title for each change. The same change to three or more systems gets one combined
+// title.
 func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 	const spelledMax = 2
 	withoutSystem := func(c remedy.Change) string {
@@ -193,7 +199,8 @@ func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 	return titles
 }
 
-// gain is what a remedy is for. One that restores a rule may save no downtime.
+// gain states the benefit of a remedy. If it fixes a violated expectation, saved downtime is mentioned
+// only when it is statistically significant.
 func (v reviewView) gain(r remedy.Remedy) string {
 	var sentences []string
 	for _, rule := range r.Restores {
@@ -219,6 +226,7 @@ func (v reviewView) machines(added int) string {
 	return v.say("Removes {1} machines.", words.Grouped(-added))
 }
 
+// drawback describes a side effect of a remedy. The unit of d.Before and d.After depends on d.Kind.
 func (v reviewView) drawback(d remedy.Drawback) string {
 	switch d.Kind {
 	case remedy.LostWrites:
@@ -244,7 +252,7 @@ func (v reviewView) drawback(d remedy.Drawback) string {
 	case remedy.UndecidedRule:
 		return v.say("The expectation {1} becomes undecided.", d.Of)
 	}
-	return string(d.Kind) // of a later version
+	return string(d.Kind) // written by a newer version of nines
 }
 
 func (v reviewView) rejection(why remedy.Rejection) string {
@@ -261,6 +269,7 @@ func (v reviewView) rejection(why remedy.Rejection) string {
 	return string(why)
 }
 
+// limit describes a problem that remains after all remedies, and why no remedy removes it.
 func (v reviewView) limit(l remedy.Limit) string {
 	down, _ := v.downtime(l.Minutes)
 	costs := v.capital(v.say("{1} accounts for {2} minutes of downtime a year.", v.causeNamed(l.Mode, cmp.Or(v.review.Advice.Improved, v.whole.Result)), down))
@@ -281,7 +290,8 @@ func (v reviewView) limit(l remedy.Limit) string {
 	return paragraph(costs, v.say("The catalog has no remedy for it."))
 }
 
-// firstStep stands with the verdict.
+// firstStep summarizes the first remedy for the top of the report. It adds the first remaining limit if
+// that is an external provider, or if there is nothing else to say.
 func (v reviewView) firstStep() layout.Term {
 	a, text := v.review.Advice, v.status()
 	if len(a.Remedies) > 0 {
@@ -296,7 +306,8 @@ func (v reviewView) firstStep() layout.Term {
 	if len(a.Remedies) > 1 {
 		text = paragraph(text, v.say("It is the first of {1} changes.", strconv.Itoa(len(a.Remedies))))
 	}
-	if len(a.Limits) > 0 && (text == "" || a.Limits[0].Reason == remedy.Provider) {
+	showsLimit := len(a.Limits) > 0 && (text == "" || a.Limits[0].Reason == remedy.Provider)
+	if showsLimit {
 		text = paragraph(text, v.limit(a.Limits[0]))
 	}
 	return layout.Term{Label: v.say("First step"), Text: text}
@@ -323,6 +334,7 @@ func (v reviewView) adviceSection() layout.Section {
 	return s
 }
 
+// remedyCard shows a recommended remedy with its effect, its side effects and the diff of the scenario.
 func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 	text := v.remedy(r)
 	effect := paragraph(text.Saves, text.Machines)
@@ -347,6 +359,7 @@ func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 	return layout.Card{Title: strconv.Itoa(number) + ". " + text.Title, Blocks: []layout.Block{terms, diff}}
 }
 
+// rejectedTable lists the remedies that were simulated but are not recommended, with the reason for each.
 func (v reviewView) rejectedTable() layout.Table {
 	t := layout.Table{Columns: []string{v.say("Tried and rejected"), v.say("Saves, min a year"), v.say("Why not")}}
 	for _, r := range v.review.Advice.Rejected {

@@ -35,7 +35,8 @@ func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
 	return section
 }
 
-// mark writes into the box of a system what is weak there.
+// mark annotates a system's box in the diagram with its weaknesses and, unless it is minor, the downtime
+// that it causes.
 func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites []string) {
 	var down float64
 	var weaknesses []string
@@ -73,7 +74,8 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites
 	}
 }
 
-// markUnrated marks a system that may only look sound, because it or its balancers never fail.
+// markUnrated flags a system that may look reliable only because the scenario gives it, or its load
+// balancers, no failure rate.
 func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.Gaps) {
 	switch {
 	case slices.Contains(v.caveats.Only(caveat.NoFailureRate).Parts(), system):
@@ -85,40 +87,47 @@ func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.G
 	}
 }
 
-// lastingShare returns that of the requests which fail for as long as one fault lasts. A short fault
-// may end before that is measured, and then counts only if it has stopped nearly all.
+// lastingShare returns the share of requests that keep failing until a single fault is repaired. A short
+// fault on a system's only machine may end before that share is measured; it counts as 1 if nearly all of
+// its duration was downtime.
 func lastingShare(m year.Mode) float64 {
-	switch {
-	case !m.Tried || !isOneFault(m):
+	if !m.Tried || !isOneFault(m) {
 		return 0
-	case m.Failing == 0 && m.Sole && m.Seconds > 0 && secondsEach(m) >= judge.StoppingShare*m.Seconds:
+	}
+	unmeasured := m.Failing == 0 && m.Sole && m.Seconds > 0
+	if unmeasured && secondsEach(m) >= judge.StoppingShare*m.Seconds {
 		return 1
 	}
 	return m.Failing
 }
 
-// isSinglePoint tells whether a mode is about one machine without which nearly all requests fail,
-// or some that no other machine can serve.
+// isSinglePoint reports whether a failure mode shows a single point of failure: one machine without which
+// nearly all requests fail, or an unreplicated machine that a noticeable share of the requests needs.
 func isSinglePoint(m year.Mode) bool {
 	share, isAlone := lastingShare(m), m.Sole || isOnlyPod(m)
-	return m.System != "" && m.AtOnce == 0 && (share >= judge.StoppingShare || isAlone && share >= minorShare)
+	hitsOneMachine := m.System != "" && m.AtOnce == 0
+	causesOutage := share >= judge.StoppingShare || isAlone && share >= minorShare
+	return hitsOneMachine && causesOutage
 }
 
-// isOnlyPod tells whether a mode takes the single pod of a deployment with a machine of its own.
+// isOnlyPod reports whether a failure mode hits the only pod of a deployment that has its own machine
+// rather than a node pool.
 func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
 
 // stoppingSites returns the sites and regions at which a fault stops nearly all requests.
 func (v yearView) stoppingSites(s *experiments.Scenario) (sites []string) {
 	for _, m := range v.year.Modes {
 		f := s.Fault(m.Cause.Fault)
-		if f != nil && lastingShare(m) >= judge.StoppingShare && rates.IsPlace(s, f.Target.Text) {
+		isSiteOutage := f != nil && lastingShare(m) >= judge.StoppingShare && rates.IsPlace(s, f.Target.Text)
+		if isSiteOutage {
 			sites = words.Once(sites, f.Target.Text)
 		}
 	}
 	return sites
 }
 
-// singleMachines names those that are single points of failure.
+// singleMachines describes the machines that are single points of failure, with the share of requests
+// affected if the outage is partial.
 func (v yearView) singleMachines() (points []string) {
 	var targets []string
 	shares := make(map[string]float64)
@@ -136,6 +145,8 @@ func (v yearView) singleMachines() (points []string) {
 	return points
 }
 
+// singlePoints lists the single points of failure, including the given sites. If there are none, it says
+// how far that can be trusted.
 func (v yearView) singlePoints(sites []string) string {
 	points := v.singleMachines()
 	for _, site := range sites {
@@ -157,7 +168,7 @@ func (v yearView) singlePoints(sites []string) string {
 	return paragraph(v.pointsSentence(points, v.list), v.podOutages())
 }
 
-// pointsSentence is empty if there are none.
+// pointsSentence lists single points of failure in a sentence, or returns "" if there are none.
 func (v yearView) pointsSentence(points []string, join func([]string) string) string {
 	switch len(points) {
 	case 0:
@@ -168,7 +179,7 @@ func (v yearView) pointsSentence(points []string, join func([]string) string) st
 	return v.say("Single points of failure: {1}.", join(points))
 }
 
-// podOutages is empty unless one loss takes every pod of a deployment.
+// podOutages warns that one failure can take down every pod of a deployment, or returns "".
 func (v yearView) podOutages() string {
 	if v.gathered() == nil {
 		return ""
@@ -176,7 +187,8 @@ func (v yearView) podOutages() string {
 	return v.say("Every pod of {1} can end up on one node or in one zone. If that node or zone fails, there is an outage until the pods are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.names(v.gathered())))
 }
 
-// worstFinding stands in a headline that has no verdict. It may be empty.
+// worstFinding returns the most serious weakness, for a headline that has no verdict to state. It may
+// return "".
 func (v yearView) worstFinding() string {
 	switch points := v.singleMachines(); {
 	case v.year.Unmodelled():
@@ -188,7 +200,8 @@ func (v yearView) worstFinding() string {
 	}
 }
 
-// gathered returns the deployments whose pods cause downtime by being lost together, even if there is only one.
+// gathered returns the deployments that cause downtime by losing all their pods at once, except those
+// reported as single points of failure.
 func (v yearView) gathered() (deployments []string) {
 	for _, m := range v.year.Modes {
 		if m.Deployment != "" && m.BadMinutes.Value > 0 && !isSinglePoint(m) {
@@ -198,12 +211,14 @@ func (v yearView) gathered() (deployments []string) {
 	return deployments
 }
 
-// balancers explains them, because a scenario has them without asking for any.
+// balancers returns the diagram's legend for load balancers. It names the implicit ones, which users will
+// not find in their scenario.
 func (v yearView) balancers(g *architecture.Graph, s *experiments.Scenario) string {
 	var implicit []string
 	for _, p := range s.Systems {
 		keys := s.Resolved.Get("systems").Get(p.Name)
-		if g.BalancersOf(p.Name) > 0 && keys.Get("balancer") == nil && keys.Get("balancers") == nil {
+		usesDefault := keys.Get("balancer") == nil && keys.Get("balancers") == nil
+		if g.BalancersOf(p.Name) > 0 && usesDefault {
 			implicit = append(implicit, p.Name)
 		}
 	}

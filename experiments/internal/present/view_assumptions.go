@@ -16,7 +16,8 @@ import (
 	"nines/sim/words"
 )
 
-// assumptionsSection has the inputs of the year, and the caveats that do not stand with the verdict.
+// assumptionsSection lists the inputs of the estimate, and the caveats that are not shown beside the
+// verdict.
 func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 	section := layout.Section{Title: v.say("Assumptions")}
 	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.unrated(s)), v.guessesTable())
@@ -26,7 +27,8 @@ func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 	return section
 }
 
-// faultsTable has those that count in a year. Caveats name the others.
+// faultsTable lists the faults that have a failure rate, and those that they trigger. Other faults do not
+// enter the estimate, and a caveat names them.
 func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
 	t := layout.Table{Columns: []string{v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("Break-even rate")}}
 	for _, f := range s.Faults {
@@ -44,7 +46,7 @@ func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
 	return t
 }
 
-// meanTime prints nanoseconds. It goes up to years, because lifetimes do.
+// meanTime formats a duration in units up to years, as an MTTF needs.
 func (w wording) meanTime(nanoseconds float64) string {
 	seconds := nanoseconds / float64(time.Second)
 	const day = 24 * 60 * 60
@@ -57,6 +59,7 @@ func (w wording) meanTime(nanoseconds float64) string {
 	return roughTime(seconds)
 }
 
+// frequency returns the "How often" cell of a fault.
 func (v yearView) frequency(f experiments.Fault) (c layout.Cell) {
 	switch {
 	case f.Follows != "":
@@ -92,12 +95,14 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 	return layout.Cell{Text: v.say("given in the scenario")}
 }
 
-// knowsFlips tells whether there is a goal, and an estimate that can be scaled to it.
+// knowsFlips reports whether break-even rates are meaningful: there is a goal, and a finished estimate
+// that rests mostly on observed downtime.
 func (v yearView) knowsFlips() bool {
 	return v.year.Goal > 0 && !v.year.Interrupted && !mostlyUnobserved(v.year.Result)
 }
 
-// flip says at which rate of a fault the downtime would equal the error budget.
+// flip returns the break-even cell of a fault: the failure rate, or share of correlated failures, at which
+// downtime would equal the error budget.
 func (v yearView) flip(f experiments.Fault) (c layout.Cell) {
 	var details []string
 	for _, flip := range v.year.Flips {
@@ -107,18 +112,20 @@ func (v yearView) flip(f experiments.Fault) (c layout.Cell) {
 			details = append(details, v.say("{1} of failures also hitting a second target", roughPercent(flip.At)))
 		default:
 			factor := flip.At / flip.Now
-			c.Text = v.say("every {1}", v.meanTime(gapAt(f, factor)))
+			c.Text = v.say("every {1}", v.meanTime(meanGapAtRate(f, factor)))
 			details = append(details, v.say("{1} times as often", rough(factor, 1)))
 		}
 	}
-	if c.Detail = v.list(details); len(details) == 2 {
+	c.Detail = v.list(details)
+	if len(details) == 2 {
 		c.Detail = v.say("{1}, or {2}", details[0], details[1])
 	}
 	return c
 }
 
-// gapAt returns the mean life or period, in nanoseconds, with which a risk strikes so many times as often.
-func gapAt(f experiments.Fault, factor float64) float64 {
+// meanGapAtRate returns the MTTF or period, in nanoseconds, at which a fault would occur factor times as often.
+// The repair time is part of each cycle and stays the same.
+func meanGapAtRate(f experiments.Fault, factor float64) float64 {
 	if f.Life == nil {
 		return f.Every.Mean() / factor
 	}
@@ -126,6 +133,7 @@ func gapAt(f experiments.Fault, factor float64) float64 {
 	return max(0, (f.Life.Mean()+repair)/factor-repair)
 }
 
+// ratesNote explains the break-even column, or why it is empty.
 func (v yearView) ratesNote() string {
 	var flips string
 	switch y := v.year; {
@@ -143,7 +151,8 @@ func (v yearView) ratesNote() string {
 	return paragraph(v.say("The times are averages (MTBF and MTTR)."), flips)
 }
 
-// commonFlip says how far all assumed rates may be off together. It is empty if none is assumed.
+// commonFlip says by what common factor all assumed failure rates must change to change the verdict. It
+// returns "" if no rate is assumed or no factor is known.
 func (v yearView) commonFlip() string {
 	switch factor := v.year.AssumedFactor; {
 	case len(v.year.Assumed) == 0 || !v.knowsFlips():
@@ -157,7 +166,7 @@ func (v yearView) commonFlip() string {
 	return ""
 }
 
-// unrated names the machines and sites that never crash, unless a caveat does.
+// unrated names the machines and sites without a crash rate, except those that a caveat already names.
 func (v yearView) unrated(s *experiments.Scenario) string {
 	gaps, said := rates.Missing(s), v.caveats.Only(caveat.NoFailureRate).Parts()
 	var parts []string
@@ -177,10 +186,11 @@ func (v yearView) unrated(s *experiments.Scenario) string {
 	return v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(parts))
 }
 
-// allMachines is their selector.
+// allMachines is the fault selector that matches every machine.
 const allMachines = "all"
 
-// guessesTable has the year at both ends of each range.
+// guessesTable shows, for each value guessed as a range, the downtime at both ends and the value at which
+// the verdict changes.
 func (v yearView) guessesTable() layout.Table {
 	t := layout.Table{Columns: []string{v.say("Guess"), v.say("At its low end"), v.say("At its high end"), v.say("The goal is missed")}}
 	for _, r := range v.year.Ranges {
@@ -196,6 +206,7 @@ func (v yearView) guessesTable() layout.Table {
 	return t
 }
 
+// rangeEnd shows the downtime and the verdict at one end of a guessed range.
 func (v yearView) rangeEnd(end year.Trial) layout.Cell {
 	if end.BadMinutes == nil {
 		return layout.Cell{Text: v.say("not simulated"), Detail: v.Text(end.Why)}
@@ -220,7 +231,8 @@ func (v yearView) rateOf(l experiments.Load) string {
 	return v.say("a script")
 }
 
-// loads says what counts as a failed request. Caveats name the loads that are not open.
+// loads describes each open-loop workload and when its requests count as failed. Other workloads do not
+// enter the estimate, and a caveat names them.
 func (v yearView) loads(s *experiments.Scenario) (all layout.List) {
 	for _, l := range s.Loads {
 		if l.Open == nil {
@@ -261,6 +273,7 @@ func (v yearView) method() []string {
 	return all
 }
 
+// unseenAllowance explains the upper bound on downtime from failures that no simulation sampled.
 func (w wording) unseenAllowance(minutes string) string {
 	return w.say("Overload collapses and failures too rare to appear in the simulations could add up to {1} minutes of downtime a year. This assumes that an operator ends each collapse (--rescue, by default after 30 minutes). A goal counts as met only if the error budget also covers this allowance.", minutes)
 }

@@ -34,11 +34,12 @@ func (v reviewView) capacity() string {
 	if v.isOverloaded() {
 		text = paragraph(text, v.say("So requests fail even without any fault."))
 	}
-	const incredible = 100 // times today's load
+	const incredible = 100 // times today's load; such headroom suggests missing service times (a heuristic)
 	if c.Best != nil && c.Best.At > incredible*v.review.Load {
 		text = paragraph(text, v.say("The real limit may be far lower, because only the processing times given in the scenario are modelled."))
 	}
-	if c.Best != nil && (c.Doubt != "" || c.Interrupted) {
+	unconfirmed := c.Doubt != "" || c.Interrupted
+	if c.Best != nil && unconfirmed {
 		text = paragraph(text, v.say("This estimate is based on short runs only."))
 	}
 	if v.unmeasured() != "" {
@@ -47,7 +48,7 @@ func (v reviewView) capacity() string {
 	return paragraph(text, v.bottleneck())
 }
 
-// unmeasured is empty unless the capacity rests on guesses.
+// unmeasured names the guessed values on which the capacity depends, or returns "".
 func (v reviewView) unmeasured() string {
 	c := v.review.Capacity
 	if c == nil || c.RankedCaveats.Only(caveat.GuessedCapacity) == nil {
@@ -62,7 +63,8 @@ func (v reviewView) isOverloaded() bool {
 	return c != nil && c.Next != nil && c.Next.Status == find.Missed && c.Next.At <= v.review.Load
 }
 
-// capacityOnScreen leaves a guessed number to the page, unless it explains the downtime.
+// capacityOnScreen is capacity for the terminal. It omits a number that rests on guesses, unless the
+// design is overloaded and the number explains its downtime.
 func (v reviewView) capacityOnScreen() string {
 	if v.unmeasured() != "" && !v.isOverloaded() {
 		return v.unmeasured()
@@ -70,14 +72,17 @@ func (v reviewView) capacityOnScreen() string {
 	return v.capacity()
 }
 
+// bottleneck names what limits the capacity: a growing backlog or the busiest resource. It returns "" if
+// that is unknown.
 func (v reviewView) bottleneck() string {
 	c := v.review.Capacity
 	if c.Best == nil || c.Bottleneck == nil {
 		return ""
 	}
 	name, busy := v.Part("resource", resource(*c.Bottleneck)), roughPercent(c.Bottleneck.Utilisation)
-	const full = 0.8
-	if c.Bottleneck.Utilisation < full && c.Next != nil && c.Next.BacklogIn != "" {
+	const saturated = 0.8 // below this utilisation, a growing backlog is the likelier limit (a heuristic)
+	backlogGrows := c.Next != nil && c.Next.BacklogIn != ""
+	if c.Bottleneck.Utilisation < saturated && backlogGrows {
 		return v.say("Bottleneck: the asynchronous work of {1}, whose backlog grows at {2}.", v.name(c.Next.BacklogIn), c.value(c.Next))
 	}
 	if c.Bottleneck.Utilisation < busyHigh {
@@ -86,6 +91,8 @@ func (v reviewView) bottleneck() string {
 	return v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.value(c.Best))
 }
 
+// capacitySection shows the capacity, the busiest resources, and the caveats that the report does not have
+// elsewhere.
 func (v reviewView) capacitySection() layout.Section {
 	s, c := layout.Section{Title: v.say("Capacity")}, v.review.Capacity
 	s.Add(layout.Paragraph(v.capacity()))
@@ -110,7 +117,8 @@ func (v reviewView) capacitySection() layout.Section {
 func (v reviewView) resourcesTable() (t layout.Table) {
 	const rowsMax = 4
 	c := v.review.Capacity
-	if c.Best == nil || len(c.Best.Busy) < 2 || c.Best.Busy[1].Utilisation < busyLeast {
+	severalBusy := c.Best != nil && len(c.Best.Busy) > 1 && c.Best.Busy[1].Utilisation >= busyLeast
+	if !severalBusy {
 		return t
 	}
 	t.Columns = []string{v.say("Resource"), v.say("Busy at {1}", c.value(c.Best))}

@@ -10,7 +10,8 @@ import (
 	"nines/sim/words"
 )
 
-// modesOnPage is how many failure modes a page names, besides those that must not be overlooked.
+// modesOnPage is how many failure modes the report lists individually. Modes that stand out are listed
+// even beyond it.
 const modesOnPage = 10
 
 // modesSection has the downtime and data loss of each failure mode, and the scenario's other measures of the year.
@@ -26,6 +27,7 @@ func (v yearView) modesSection() layout.Section {
 	return s
 }
 
+// modesTable shows the frequency, impact, downtime and data loss of each row of modeRows.
 func (v yearView) modesTable(named int) layout.Table {
 	t := layout.Table{Columns: []string{v.say("Fault"), v.say("Times a year"), v.say("Impact each time"), v.say("Downtime, min a year"), v.say("Data loss")}}
 	rows := v.modeRows(named)
@@ -47,18 +49,20 @@ func (v yearView) modesTable(named int) layout.Table {
 	return t
 }
 
-// modeRows returns up to so many modes and those that stand out, and then the sums of the others.
-// Each mode counts in exactly one row.
+// modeRows returns the first named failure modes and any that stand out, followed by one total for the
+// other simulated modes and one for the unsimulated ones. No mode counts twice, so the rows add up to the
+// yearly total.
 func (v yearView) modeRows(named int) (rows []year.Mode) {
 	r := v.year.Result
 	var tried, untried []year.Mode
 	for i, m := range r.Modes {
 		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
 		standsOut := isDoubt || m.Losses > majorShare*r.Losses || math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
+		isCleanBaseline := isCalm(m) && m.BadMinutes.High == 0 && m.Losses == 0
 		switch {
 		case standsOut:
 			rows = append(rows, m)
-		case isCalm(m) && m.BadMinutes.High == 0 && m.Losses == 0:
+		case isCleanBaseline: // needs no row
 		case len(rows) < named && !isMinorMeeting(m.Risk, r):
 			rows = append(rows, m)
 		case m.Tried:
@@ -75,7 +79,8 @@ func (v yearView) modeRows(named int) (rows []year.Mode) {
 	return rows
 }
 
-// sumOf has a translated Name and no RiskName, unless it is a single mode.
+// sumOf merges failure modes into one row, which has an already translated Name and no RiskName. A single
+// mode is returned unchanged.
 func (v yearView) sumOf(some []year.Mode) year.Mode {
 	if len(some) == 1 {
 		return some[0]
@@ -92,11 +97,12 @@ func (v yearView) sumOf(some []year.Mode) year.Mode {
 	return sum
 }
 
-// allModes has the data loss of the whole year.
+// allModes returns the data loss of the whole year in the form of a Mode, so that dataLoss can format it.
 func (v yearView) allModes() year.Mode {
 	return year.Mode{Risk: year.Risk{Losses: v.year.Losses}, Tried: true, LostIn: losingStores(v.year.Modes)}
 }
 
+// losingStores returns the systems that lose data in any of the failure modes.
 func losingStores(some []year.Mode) (stores []string) {
 	for _, m := range some {
 		for _, store := range m.LostIn {
@@ -106,7 +112,8 @@ func losingStores(some []year.Mode) (stores []string) {
 	return stores
 }
 
-// downtimeCell has a bar, on a scale that suits the largest value of its column.
+// downtimeCell shows downtime as a number and a bar. most is the largest value in the column, and sets the
+// scale.
 func (v yearView) downtimeCell(e year.Estimate, most float64) (c layout.Cell) {
 	const roomForInterval = 1.2
 	c.Text, c.Detail = v.downtime(e)
@@ -116,9 +123,11 @@ func (v yearView) downtimeCell(e year.Estimate, most float64) (c layout.Cell) {
 	return c
 }
 
-// effect says what one incident does.
+// effect describes the impact of one occurrence. It is empty for fault-free operation, merged rows and
+// unsimulated modes.
 func (v yearView) effect(m year.Mode) (c layout.Cell) {
-	if m.PerYear == 0 || m.RiskName == "" || !m.Tried {
+	isSimulatedFault := m.PerYear != 0 && m.RiskName != "" && m.Tried
+	if !isSimulatedFault {
 		return c
 	}
 	switch {
@@ -138,7 +147,8 @@ func (v yearView) effect(m year.Mode) (c layout.Cell) {
 	return c
 }
 
-// dataLoss is empty if no system keeps data. It never says 0, because rare losses may not have been seen.
+// dataLoss shows how often a failure mode loses acknowledged writes. It is empty if no system stores data.
+// It never says 0, because the simulations may have missed a rare loss.
 func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 	switch {
 	case m.Losses > 0:
@@ -146,7 +156,7 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 		if m.LostIn != nil {
 			c.Detail = v.say("incidents in {1}", v.list(v.names(m.LostIn)))
 		}
-	case m.LostIn != nil: // of faults that meet, whose rate counts only what the meeting adds
+	case m.LostIn != nil: // overlapping faults, whose rate counts only what the overlap adds
 		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(v.names(m.LostIn))), Tone: layout.Bad}
 	case v.year.LossInterval == nil:
 	case !m.Tried:
@@ -157,10 +167,12 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 	return c
 }
 
-// singleYears says how they differ from the mean. It is empty if the estimate may be far off.
+// singleYears describes how downtime varies from year to year. It returns "" if the estimate is
+// unreliable.
 func (v yearView) singleYears() string {
 	y, limits := v.year, budgetLeft(v.year.Result, 0)
-	if y.Unknown.What != "" || y.Interrupted || y.Years.Bad <= 0 {
+	unreliable := y.Unknown.What != "" || y.Interrupted
+	if unreliable || y.Years.Bad <= 0 {
 		return ""
 	}
 	text := v.say("These are averages. A typical year has {1} minutes of downtime, and one year in 20 has more than {2}.",
@@ -171,6 +183,7 @@ func (v yearView) singleYears() string {
 	return paragraph(text, v.say("{1} of the years stay within the error budget.", exactPercent(math.Floor(1000*y.Years.Meeting)/1000)))
 }
 
+// rulesTable shows the verdict and the evidence for each expectation that was evaluated over the year.
 func (v yearView) rulesTable() layout.Table {
 	t := layout.Table{Columns: []string{v.say("Expectation of the scenario"), v.say("Verdict"), v.say("Evidence")}}
 	for _, r := range v.year.Rules {
@@ -188,6 +201,7 @@ func (v yearView) rulesTable() layout.Table {
 	return t
 }
 
+// sharesTable shows the yearly estimates of the scenario's other percentage measures.
 func (v yearView) sharesTable() layout.Table {
 	t := layout.Table{Columns: []string{v.say("Other measure"), v.say("Over the year")}}
 	for _, s := range estimatedShares([]OneYear{v.year}) {

@@ -13,7 +13,8 @@ import (
 	"nines/experiments/year"
 )
 
-// verdictSection is the answer and its reasons, and then further terms.
+// verdictSection returns the top of the report: the verdict, the key numbers and the largest causes, with
+// any further entries from the caller.
 func (v yearView) verdictSection(s *experiments.Scenario, further ...layout.Term) layout.Section {
 	verdict := layout.Verdict{Tone: v.tone(), Headline: v.headline(), Text: v.qualification(), Numbers: v.numbers()}
 	if v.year.Variant != "" {
@@ -25,20 +26,25 @@ func (v yearView) verdictSection(s *experiments.Scenario, further ...layout.Term
 	return layout.Section{Blocks: []layout.Block{verdict, terms}}
 }
 
+// tone returns the colour of the verdict, or "" if there is no goal and no expectation is missed or
+// undecided.
 func (v yearView) tone() layout.Tone {
 	missed, undecided := v.whole.Verdict()
-	if v.year.Goal == 0 && !missed && !undecided {
+	noVerdict := v.year.Goal == 0 && !missed && !undecided
+	if noVerdict {
 		return ""
 	}
 	return toneOf(!undecided, missed)
 }
 
-// headline has all that decides the exit code: the goal, and the rules that are not met.
+// headline states everything that decides the exit code: the verdict on the goal, and each expectation
+// that is not met.
 func (v yearView) headline() string {
 	y, goal := v.year, exactPercent(v.year.Goal)
 	var text string
+	leadsWithFinding := y.Goal == 0 && v.singleMachines() != nil && !y.Unmodelled()
 	switch {
-	case y.withheld() != "" && y.Goal == 0 && v.singleMachines() != nil && !y.Unmodelled(): // the first caveats name the calls
+	case y.withheld() != "" && leadsWithFinding: // the leading caveats name the missing calls
 		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing from the scenario."))
 	case y.withheld() != "":
 		return paragraph(v.Text(y.withheld()), v.worstFinding())
@@ -61,7 +67,8 @@ func (v yearView) headline() string {
 	return text
 }
 
-// qualification is what must be read with the headline.
+// qualification returns the sentences without which the headline could mislead: an interruption, which
+// requests count, and the leading caveats.
 func (v yearView) qualification() string {
 	var sentences []string
 	if v.year.Interrupted {
@@ -91,8 +98,8 @@ func (v yearView) qualification() string {
 	return paragraph(append(sentences, leading.In(v.Text))...)
 }
 
-// availability prints that of a year, and its interval. Where the simulations have shown little
-// of what is possible, or no failure at all, the value is a range and there is no interval.
+// availability formats the yearly availability and its confidence interval. If only bounds are known,
+// value is a range that allows for unobserved failures, and interval is empty.
 func (w wording) availability(r *year.Result) (value, interval string) {
 	a := r.Availability
 	if hasOnlyBounds(r) {
@@ -100,7 +107,8 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 	}
 	d := digits.ForPercent(decimals(100*(1-a.Low)), limitOrNone(r.Goal), a.Value, a.Low, a.High)
 	const decimalsMax = 8
-	for !hasOnlyBounds(r) && d < decimalsMax && digits.Percent(a.Value, d) == digits.Percent(1, d) { // downtime must not look like 100%
+	roundsTo100 := func() bool { return !hasOnlyBounds(r) && digits.Percent(a.Value, d) == digits.Percent(1, d) }
+	for d < decimalsMax && roundsTo100() { // a design with downtime must not show 100%
 		d++
 	}
 	text := func(share float64) string { return digits.Percent(share, d) + "%" }
@@ -110,10 +118,13 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 	return text(a.Value), w.span(text(a.Low), text(a.High))
 }
 
+// hasOnlyBounds reports whether a point estimate would mislead, because the simulations observed no
+// downtime or only a small part of what is possible.
 func hasOnlyBounds(r *year.Result) bool { return mostlyUnobserved(r) || r.BadMinutes.Value <= 0 }
 
 func (v yearView) errorBudget() string { return printedBudget(v.year.Budget, []OneYear{v.year}) }
 
+// numbers returns the key figures at the top of the report.
 func (v yearView) numbers() []layout.Number {
 	y := v.year
 	share, shares := v.availability(y.Result)
@@ -139,7 +150,7 @@ func (v yearView) numbers() []layout.Number {
 	return all
 }
 
-// numbersInWords is for a terminal.
+// numbersInWords states availability, downtime and error budget in one sentence, for the terminal.
 func (v yearView) numbersInWords() string {
 	share := v.withInterval(v.availability(v.year.Result))
 	down, _ := v.downtime(v.year.BadMinutes)
@@ -163,7 +174,8 @@ func (v yearView) causes(s *experiments.Scenario) string {
 	var sentences []string
 	for i, m := range r.Modes[:min(namedMax, len(r.Modes))] {
 		isLarge := i == 0 || m.BadMinutes.Value > majorShare*r.BadMinutes.Value
-		if isLarge && m.Tried && !hasOnlyBounds(r) {
+		isMeasured := m.Tried && !hasOnlyBounds(r)
+		if isLarge && isMeasured {
 			down, _ := v.downtime(m.BadMinutes)
 			sentences = append(sentences, v.capital(v.say("{1}: {2} minutes a year.", v.event(m, s), down)))
 		}
@@ -171,21 +183,28 @@ func (v yearView) causes(s *experiments.Scenario) string {
 	return strings.Join(sentences, "\n")
 }
 
-// event says what happens in a mode if it is a plain crash, because the name of its fault may say little.
+// event names a failure mode by what happens, such as outages of site "a", because the name of its fault
+// may say little. Anything but a plain crash falls back to cause.
 func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
 	f := s.Fault(m.Cause.Fault)
-	switch isCrash := f != nil && f.Kind.Name == "crash" && !f.Periodic() && isOneFault(m); {
-	case isCrash && rates.IsPlace(s, f.Target.Text):
+	isCrash := f != nil && f.Kind.Name == "crash" && !f.Periodic() && isOneFault(m)
+	if !isCrash {
+		return v.cause(m)
+	}
+	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each
+	switch {
+	case rates.IsPlace(s, f.Target.Text):
 		return v.say("outages of site {1}", v.name(f.Target.Text))
-	case isCrash && m.System != "" && f.Target.Text == m.System && !f.Target.Each:
+	case hitsWholeSystem:
 		return v.say("outages of {1}", v.name(m.System))
-	case isCrash && m.System != "":
+	case m.System != "":
 		return v.say("crashes of {1}", v.target(m))
 	}
 	return v.cause(m)
 }
 
-// isOneFault tells whether a mode is a fault that neither meets nor brings another.
+// isOneFault reports whether a failure mode is a single fault, with no overlapping, correlated or
+// follow-up fault.
 func isOneFault(m year.Mode) bool {
 	return m.PerYear > 0 && !m.Meeting && !m.Cause.Twice && m.Cause.With == ""
 }
@@ -208,16 +227,19 @@ func (v yearView) doubt() string {
 	return paragraph(doubt, advice)
 }
 
-// ruleDoubt says why the first undecided rule is so, if that decides the exit code.
+// ruleDoubt says why the first undecided expectation is undecided. It returns "" unless a finished
+// estimate is undecided overall.
 func (v yearView) ruleDoubt() string {
+	endedUndecided := v.tone() == layout.Open && !v.year.Interrupted
 	for _, r := range v.year.Rules {
-		if r.Why != "" && v.tone() == layout.Open && !v.year.Interrupted {
+		if r.Why != "" && endedUndecided {
 			return v.say("{1}: {2}", r.Text, v.Text(r.Why))
 		}
 	}
 	return ""
 }
 
+// whyDoubted says why the downtime of a failure mode is uncertain.
 func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 	switch {
 	case !m.Tried:
@@ -230,19 +252,22 @@ func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 	return v.Part("uncertain", whyDoubted(d, m))
 }
 
-// outcome is a verdict in a table.
+// outcome returns a table cell that says met, missed or undecided.
 func (w wording) outcome(met, missed bool) layout.Cell {
 	return layout.Cell{Text: w.Part("verdict", goalWord(1, met, missed)), Tone: toneOf(met, missed)}
 }
 
-// verdictCell is about the goal and the rules together. It is empty if there is nothing to judge.
+// verdictCell combines the verdicts on the goal and on the other expectations. It is empty if there is no
+// verdict.
 func (v yearView) verdictCell() layout.Cell {
-	switch tone, y := v.tone(), v.year; {
+	tone, y := v.tone(), v.year
+	goalIsClear := (y.Met || y.Goal == 0) && y.NoAllClear == ""
+	switch {
 	case tone == "":
 		return layout.Cell{}
 	case tone == layout.Bad && !y.Missed:
 		return layout.Cell{Text: v.say("expectation violated"), Tone: tone}
-	case tone == layout.Open && (y.Met || y.Goal == 0) && y.NoAllClear == "":
+	case tone == layout.Open && goalIsClear:
 		return layout.Cell{Text: v.say("expectation undecided"), Tone: tone}
 	}
 	return v.outcome(v.tone() == layout.Good, v.tone() == layout.Bad)

@@ -6,13 +6,14 @@ import (
 )
 
 const (
-	narrowWidth = 356 // what a page leaves of 390 px
+	narrowWidth = 356 // a 390px phone screen, less the margins of the report
 	laneWidth   = 12  // at most
-	lanesMax    = 120 // the width of all together
+	lanesMax    = 120 // maximum total width of the lanes
 	portGap     = 9   // between two arrows at a card
 )
 
-// Narrow returns the picture for a telephone: one column, with a lane for each caller beside it.
+// Narrow returns the diagram for a phone as SVG: one column of boxes, with a lane for each caller's arrows
+// on its left.
 func (g *Graph) Narrow() string {
 	lanes, count := g.lanes()
 	step := max(2, min(laneWidth, lanesMax/max(count, 1)))
@@ -27,7 +28,8 @@ func (g *Graph) Narrow() string {
 			y += cardGap
 		}
 		c := g.card(b, narrowWidth-left)
-		c.x, c.y, c.width, c.height = left, y, narrowWidth-left, max(c.height, portGap*(len(callers[b])+2))
+		c.x, c.y = left, y
+		c.width, c.height = narrowWidth-left, max(c.height, portGap*(len(callers[b])+2))
 		cards[b], y = c, y+c.height+padding
 		slices.SortStableFunc(callers[b], func(a, b *box) int { return lanes[a] - lanes[b] })
 		p.card(c)
@@ -36,7 +38,7 @@ func (g *Graph) Narrow() string {
 		from, to := cards[c.from], cards[c.to]
 		x := left - headLength - (lanes[c.from]+1)*step
 		out, in := from.y+from.height-padding-4, to.y+portGap*(slices.Index(callers[c.to], c.from)+1)
-		bend := 5
+		bend := 5 // corner radius; negative for an arrow that leads upwards
 		if c.back() {
 			bend = -5
 		}

@@ -13,10 +13,9 @@
 //	    │ db    │
 //	    └───────┘
 //
-// A Graph is drawn in two ways. For a screen, the boxes stand in layers. For a telephone they
-// stand in one column, and the arrows run in lanes beside it. Shares are written in the box of
-// the caller, because labels on many arrows would cover each other. The pictures take their
-// colours from the variables of the page that they are in.
+// A Graph has two layouts. Wide arranges the boxes in layers, for a desktop screen. Narrow stacks them
+// in one column with the arrows in lanes beside it, for a phone. Error rates are written in the caller's
+// box, because labels on many arrows would overlap. Colours come from the CSS variables of the report.
 //
 // # The smallest program
 //
@@ -24,7 +23,7 @@
 //
 // # Glossary
 //
-//   - box: a load or a system
+//   - box: a workload or a system
 //   - layer: the boxes whose longest chain of callers is equally long
 //   - lane: the place of an arrow that passes other boxes
 //

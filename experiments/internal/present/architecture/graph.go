@@ -16,13 +16,13 @@ import (
 	"nines/sim/words"
 )
 
-// Graph is the loads and systems of a scenario, and the calls between them.
+// Graph holds the workloads and systems of a scenario, and the calls between them.
 type Graph struct {
 	boxes []*box // by layer, and then as in the scenario
 	calls []*call
 }
 
-// box is a load or a system.
+// box is a vertex of the graph: a workload or a system.
 type box struct {
 	name, kind string
 	load       bool
@@ -38,7 +38,7 @@ type site struct {
 	counts [sorts]int // by sort
 }
 
-// The sorts of machines. Each is followed by the same one hit by a fault.
+// The sorts of machine symbols. Adding 1 to a sort gives its form for a machine hit by a fault.
 const (
 	balancer = iota
 	hitBalancer
@@ -47,7 +47,7 @@ const (
 	sorts
 )
 
-// call is all that one box asks of another.
+// call is an edge of the graph: all requests from one box to another.
 type call struct {
 	from, to               *box
 	made, failed, fellBack int64 // fellBack is a part of failed
@@ -102,8 +102,8 @@ func OfWorld(w *experiments.World, seen *experiments.Observation) *Graph {
 	return g
 }
 
-// hitIn returns the machines that faults were aimed at. A fault with several groups, such as
-// a partition, lies between machines.
+// hitIn returns the machines that faults targeted in a run. It ignores faults with several target groups,
+// such as partitions, which affect links rather than machines.
 func hitIn(seen *experiments.Observation) map[nodes.ID]bool {
 	hit := make(map[nodes.ID]bool)
 	if seen == nil {
@@ -159,13 +159,16 @@ func (g *Graph) call(from, to string) *call {
 	return c
 }
 
-// count adds the operations of the measured window. One that has no end tells nothing about
-// the callee if the calling system crashed, but a user who got no answer was not served.
+// count adds the calls sent in the measurement window. An unfinished call from a system is ignored,
+// because the caller may have crashed. An unfinished call from a workload counts as failed, unless the run
+// ended first.
 func (c *call) count(entries []ask.Entry, w experiments.Window, end sim.Time) {
 	for i := range entries {
 		e := &entries[i]
 		open := e.Ended == guard.UnderWay
-		if e.Invoke < w.From || e.Invoke >= w.To || open && (!c.from.load || e.Return > end) {
+		outsideWindow := e.Invoke < w.From || e.Invoke >= w.To
+		inconclusive := open && (!c.from.load || e.Return > end)
+		if outsideWindow || inconclusive {
 			continue
 		}
 		c.made++
@@ -178,7 +181,8 @@ func (c *call) count(entries []ask.Entry, w experiments.Window, end sim.Time) {
 	}
 }
 
-// rank puts each box one layer below its lowest caller. A call that closes a circle does not count.
+// rank assigns each box the layer below its lowest caller, and sorts the boxes by layer. Calls that close
+// a cycle are ignored.
 func (g *Graph) rank() {
 	callees := make(map[*box][]*box)
 	for _, c := range g.calls {
@@ -196,10 +200,10 @@ func (g *Graph) rank() {
 	slices.SortStableFunc(g.boxes, func(a, b *box) int { return a.layer - b.layer })
 }
 
-// back tells whether the call closes a circle.
+// back reports whether the call is a back edge, which closes a cycle.
 func (c *call) back() bool { return c.to.layer <= c.from.layer }
 
-// Node is a load or a system, for whoever draws the graph in another way.
+// Node describes a workload or system for callers that draw the graph themselves.
 type Node struct {
 	Name    string
 	Load    bool
@@ -232,10 +236,10 @@ func (g *Graph) Failures() bool {
 	return slices.ContainsFunc(g.calls, func(c *call) bool { return c.failed > 0 })
 }
 
-// Balancers tells whether any system has one.
+// Balancers reports whether any system has a load balancer.
 func (g *Graph) Balancers() bool { return g.has(balancer) || g.has(hitBalancer) }
 
-// Hits tells whether a fault was aimed at any machine.
+// Hits reports whether a fault targeted any machine.
 func (g *Graph) Hits() bool { return g.has(hitMachine) || g.has(hitBalancer) }
 
 func (g *Graph) has(sort int) bool {
@@ -244,7 +248,7 @@ func (g *Graph) has(sort int) bool {
 	})
 }
 
-// String says what the pictures show, a line for each box.
+// String returns the alternative text of the diagram, with one line per box.
 func (g *Graph) String() string {
 	var lines []string
 	for _, b := range g.boxes {
@@ -285,7 +289,7 @@ func (s site) String() string {
 	return text
 }
 
-// loss says what became of the calls that failed.
+// loss formats the share of calls that failed. It says "fell back" if a fallback covered all of them.
 func (c *call) loss() string {
 	if c.fellBack == c.failed {
 		return share(c.failed, c.made) + " fell back"
@@ -293,7 +297,7 @@ func (c *call) loss() string {
 	return share(c.failed, c.made) + " failed"
 }
 
-// share rounds neither to none nor to all.
+// share formats part/whole as a percentage, with a decimal near either end. It never rounds to 0% or 100%.
 func share(part, whole int64) string {
 	switch tenths := (1000*part + whole/2) / whole; {
 	case part == whole:

@@ -6,24 +6,25 @@ import (
 )
 
 const (
-	wideMax  = 1100 // a wider picture could not be read on a page
-	cardMax  = 220
-	cardGap  = 14
-	layerGap = 40 // at least
-	sweeps   = 4
+	wideMax     = 1100 // a wider picture could not be read on a page
+	cardMax     = 220  // maximum width of a card, in pixels
+	cardGap     = 14
+	layerGap    = 40 // minimum gap between layers
+	gapPerArrow = 4  // extra gap, so that many arrows stay distinguishable
+	sweeps      = 4  // rounds of crossing reduction (a heuristic)
 )
 
 // layerSlot is a place in a layer: a card, or the lane of an arrow that passes the layer.
 type layerSlot struct {
 	card         *card // nil: a lane
 	x, width     int
-	above, below []*layerSlot
+	above, below []*layerSlot // connected slots in the adjacent layers
 }
 
 func (s *layerSlot) middle() int { return s.x + s.width/2 }
 
-// Wide returns the picture for a screen. If layers would be too wide, or an arrow leads back,
-// it is the Narrow one.
+// Wide returns the layered diagram as SVG. It falls back to Narrow if the layers are too wide or the calls
+// form a cycle.
 func (g *Graph) Wide() string {
 	layers, routes := g.layers()
 	width := arrange(layers)
@@ -38,7 +39,7 @@ func (g *Graph) Wide() string {
 			for _, s := range layer {
 				arrows += len(s.above)
 			}
-			tops[i] = bottoms[i-1] + layerGap + min(4*arrows, 2*layerGap)
+			tops[i] = bottoms[i-1] + layerGap + min(gapPerArrow*arrows, 2*layerGap)
 		}
 		for _, s := range layer {
 			if c := s.card; c != nil {
@@ -53,7 +54,8 @@ func (g *Graph) Wide() string {
 		first, x := route[0].card, route[0].port(route[0].below, route[1])
 		path := fmt.Sprintf("M%d %d", x, first.y+first.height)
 		for i, s := range route[1:] {
-			from, to, next := bottoms[first.layer+i], tops[first.layer+i+1]-headLength, s.port(s.above, route[i])
+			from, to := bottoms[first.layer+i], tops[first.layer+i+1]-headLength
+			next := s.port(s.above, route[i])
 			path += fmt.Sprintf("V%dC%d %d %d %[3]d %[4]d %d", from, x, (from+to)/2, next, to)
 			x = next
 		}
@@ -67,7 +69,8 @@ func (g *Graph) failedLast() []*call {
 	return slices.SortedStableFunc(slices.Values(g.calls), func(a, b *call) int { return int(min(a.failed, 1) - min(b.failed, 1)) })
 }
 
-// layers returns the spots of each layer, and those that each call goes through.
+// layers returns the slots of each layer, and the slots that each call passes through. A call that skips a
+// layer gets an empty slot there (a dummy vertex), so that its arrow avoids the cards.
 func (g *Graph) layers() (layers [][]*layerSlot, routes map[*call][]*layerSlot) {
 	layers, routes = make([][]*layerSlot, g.boxes[len(g.boxes)-1].layer+1), make(map[*call][]*layerSlot)
 	of := make(map[*box]*layerSlot)
@@ -84,14 +87,17 @@ func (g *Graph) layers() (layers [][]*layerSlot, routes map[*call][]*layerSlot) 
 				s = new(layerSlot)
 				layers[layer] = append(layers[layer], s)
 			}
-			last.below, s.above, route = append(last.below, s), append(s.above, last), append(route, s)
+			last.below = append(last.below, s)
+			s.above = append(s.above, last)
+			route = append(route, s)
 		}
 		routes[c] = route
 	}
 	return layers, routes
 }
 
-// arrange orders each layer by where its neighbours are, so that few arrows cross. It returns the width.
+// arrange orders and positions the slots of each layer with the barycenter heuristic, so that few arrows
+// cross. It returns the width of the diagram.
 func arrange(layers [][]*layerSlot) (width int) {
 	for _, layer := range layers {
 		width = max(width, pack(layer, 0))
@@ -100,7 +106,7 @@ func arrange(layers [][]*layerSlot) (width int) {
 		spread(layer, width)
 	}
 	order := func(layer []*layerSlot, neighbours func(*layerSlot) []*layerSlot) {
-		slices.SortStableFunc(layer, func(a, b *layerSlot) int { return a.pull(neighbours(a)) - b.pull(neighbours(b)) })
+		slices.SortStableFunc(layer, func(a, b *layerSlot) int { return a.barycenter(neighbours(a)) - b.barycenter(neighbours(b)) })
 		spread(layer, width)
 	}
 	for range sweeps {
@@ -119,8 +125,8 @@ func arrange(layers [][]*layerSlot) (width int) {
 	return width
 }
 
-// pull returns the mean position of a spot's neighbours.
-func (s *layerSlot) pull(neighbours []*layerSlot) (sum int) {
+// barycenter returns the mean x of the neighbours, or the slot's own x if it has none.
+func (s *layerSlot) barycenter(neighbours []*layerSlot) (sum int) {
 	if len(neighbours) == 0 {
 		return s.middle()
 	}
@@ -130,7 +136,8 @@ func (s *layerSlot) pull(neighbours []*layerSlot) (sum int) {
 	return sum / len(neighbours)
 }
 
-// pack sets spots side by side, with some more room around each card. It returns their width.
+// pack places the slots from left to right, with more extra pixels around each card. It returns their
+// total width.
 func pack(layer []*layerSlot, more int) int {
 	x := 0
 	for _, s := range layer {
@@ -155,7 +162,8 @@ func spread(layer []*layerSlot, width int) {
 	pack(layer, (width-pack(layer, 0))/max(cards, 1))
 }
 
-// port returns where the arrow from or to a neighbour meets a spot.
+// port returns the x at which the arrow to or from a neighbour meets the slot. Ports are evenly spaced in
+// the order of the neighbours, so that their arrows do not cross.
 func (s *layerSlot) port(neighbours []*layerSlot, neighbour *layerSlot) int {
 	left := 0
 	for _, n := range neighbours {

@@ -7,7 +7,7 @@ type Severity int
 const (
 	Plain    Severity = iota
 	Doubtful          // the box gets a dashed frame
-	Weak              // and a thick one
+	Weak              // the box gets a thick frame
 )
 
 func (s Severity) class() string { return [...]string{"quiet", "doubtful", "weak"}[s] }
@@ -27,7 +27,8 @@ func (g *Graph) Mark(system string, severity Severity, text string) {
 	}
 }
 
-// HitAll shows all machines of a system as hit. The graph has pods where they begin, and not where a fault met them.
+// HitAll shows all machines of a system as hit. It is needed for pods, which the graph shows in their
+// initial placement, although they may have moved before the fault.
 func (g *Graph) HitAll(system string) {
 	for _, b := range g.boxes {
 		for i := 0; b.name == system && i < len(b.sites); i++ {
@@ -46,7 +47,7 @@ func (g *Graph) DescribeLoad(load, text string) {
 	}
 }
 
-// BalancersOf counts those of a system.
+// BalancersOf returns the number of load balancers of a system.
 func (g *Graph) BalancersOf(system string) (count int) {
 	for _, b := range g.boxes {
 		for _, s := range b.sites {

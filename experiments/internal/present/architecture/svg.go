@@ -11,10 +11,10 @@ import (
 const (
 	padding    = 7
 	lineHeight = 17
-	nameSize   = 15 // for measuring: 14, and bold
+	nameSize   = 15 // names are 14px bold, which is about as wide as 15px
 	textSize   = 12
 	markWidth  = 12 // of a machine, with the space after it
-	marksMax   = 3  // more of a sort are drawn as one, with their number
+	marksMax   = 3  // more machines than this are drawn as one symbol with a count
 	headLength = 6  // of an arrow
 )
 
@@ -41,7 +41,8 @@ type picture struct{ strings.Builder }
 
 func (p *picture) add(format string, args ...any) { fmt.Fprintf(p, format, args...) }
 
-// framed returns the SVG. It shrinks only as far as its text can be read, and is scrolled then.
+// framed wraps the content in an svg element. It may shrink to four fifths of its width, which keeps the
+// text legible; a narrower screen scrolls.
 func (p *picture) framed(width, height int) string {
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" class="architecture" viewBox="-1 -1 %d %d" style="max-width:%[1]dpx;min-width:%[3]dpx">%s%s</svg>`,
 		width+2, height+2, width*4/5, style, p.String())
@@ -60,13 +61,15 @@ func (p *picture) arrow(c *call, path, head string) {
 	p.add(`<g class="%s"><title>%s</title><path d="%s"/><path class="head" d="%s"/></g>`, class, html.EscapeString(title), path, head)
 }
 
-// widthOf estimates a text generously, because the reader's font is not known.
+// widthOf estimates the width of a text in pixels, from rough glyph widths in hundredths of the font size.
+// It errs on the wide side, because the reader's font is unknown.
 func widthOf(text string, size int) int {
+	const firstWideRune = 0x1100 // Hangul Jamo, the first East Asian block
 	hundredths := 0
 	for _, r := range text {
 		switch {
 		case unicode.Is(unicode.Mn, r):
-		case r >= 0x1100 || strings.ContainsRune("mwMW%", r): // East Asian scripts and symbols are square
+		case r >= firstWideRune || strings.ContainsRune("mwMW%", r): // East Asian scripts and symbols are square
 			hundredths += 100
 		case unicode.IsUpper(r):
 			hundredths += 75
@@ -95,7 +98,8 @@ type card struct {
 	x, y, width, height int
 }
 
-// card lays out the content of a box, at most so wide.
+// card lays out a box no wider than most: its name and kind, its machines by site, its failed calls, and
+// its marks.
 func (g *Graph) card(b *box, most int) *card {
 	c, room := &card{box: b}, most-2*padding
 	write := func(x, line int, class, text string, size int) {
@@ -109,11 +113,12 @@ func (g *Graph) card(b *box, most int) *card {
 		x, line = 0, line+1
 	}
 	write(x, line, "quiet", shorten(b.kind, textSize, room), textSize)
-	x = room
+	const labelGap = 3 // between the name of a site and its machines
+	x = room           // forces the first site onto a new line
 	for _, s := range b.sites {
-		marks := s.marks(new(picture), 0, 0)
-		label := shorten(s.name, textSize, room-marks-3)
-		indent := widthOf(label, textSize) + min(3, 3*len(label))
+		marks := s.marks(new(picture), 0, 0) // only to measure the width
+		label := shorten(s.name, textSize, room-marks-labelGap)
+		indent := widthOf(label, textSize) + min(labelGap, labelGap*len(label))
 		if x+indent+marks > room {
 			x, line = 0, line+1
 		}
@@ -163,6 +168,7 @@ func (s site) marks(p *picture, x, line int) (width int) {
 	return width
 }
 
+// card draws a positioned card with its frame.
 func (p *picture) card(c *card) {
 	class, radius := "box", 2
 	if c.load {
