@@ -111,7 +111,7 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 		"What to change first", "290 minutes a year (261 to 319)", "Adds 1 machine", "unnecessary failover", "+ systems.db.replicas: {a: 1, b: 1}",
 		"99.9981%", "That meets the goal", "Grow", "saves nothing",
 		"Failure modes", "all requests fail for 2 h", "none seen", "not simulated at most 3.0 not simulated",
-		"Capacity", "between 150/s and 200/s; today's load is 50/s", "cores of web, 80%",
+		"Capacity", "between 150/s and 200/s; today's load is 50/s", `cores of "web", 80%`,
 		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", `web.balancer and site "b"`,
 		"within 1s", `Failures that begin in "pay"`, "kind: postgres",
 	)

@@ -79,7 +79,7 @@ func (v reviewView) bottleneck() string {
 	if c.Best == nil || c.Bottleneck == nil {
 		return ""
 	}
-	name, busy := v.Part("resource", resource(*c.Bottleneck)), roughPercent(c.Bottleneck.Utilisation)
+	name, busy := v.Part("resource", quotedResource(*c.Bottleneck)), roughPercent(c.Bottleneck.Utilisation)
 	const saturated = 0.8 // below this utilisation, a growing backlog is the likelier limit (a heuristic)
 	backlogGrows := c.Next != nil && c.Next.BacklogIn != ""
 	if c.Bottleneck.Utilisation < saturated && backlogGrows {
