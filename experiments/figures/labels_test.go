@@ -3,6 +3,7 @@ package figures
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"nines/experiments"
@@ -28,6 +29,7 @@ func TestMeasuresHaveLabels(t *testing.T) {
 			args[a.Name] = "x"
 		}
 		label := experiments.Expression{Measure: m, Args: args}.Label()
+		label = strings.ReplaceAll(label, "(RPO)", "") // an abbreviation, not a placeholder
 		if m.Unit != experiments.Judgement && (label == "" || capitals.MatchString(label)) {
 			t.Errorf("%s is labelled %q", m.Name, label)
 		}
