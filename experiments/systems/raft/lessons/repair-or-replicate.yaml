@@ -1,5 +1,5 @@
 title: Halve the repair time, or add a replica?
-conclusion: "Availability was {three: yield(users)} with three replicas, {faster: yield(users)} with half the repair time, and {four: yield(users)} with four. For realistic rates: nines sweep repair-or-replicate --year"
+conclusion: "Availability was {three: yield(users)} with three replicas, {faster: yield(users)} with half the repair time, and {four: yield(users)} with four. For real rates: nines sweep repair-or-replicate --year"
 lesson: |
   Three Raft replicas stop when a second one fails during the repair of the first.
   With half the repair time, that happens half as often and lasts half as long.
