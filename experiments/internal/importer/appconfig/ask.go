@@ -12,14 +12,15 @@ import (
 	"nines/sim/words"
 )
 
-// Ask gives the workloads a missing call for each store that only the files have. Where it is clear who reads a
-// file, it also adds the calls to the workloads that this names. The environment "" is production.
+// Ask adds a missing call for each store that appears only in the application's configuration files. If a file
+// belongs to exactly one workload, the file's addresses of other workloads also become calls. An empty environment
+// means production.
 func Ask(files []File, workloads []workload.Workload, environment string) {
 	if len(files) == 0 {
 		return
 	}
 	known, services, asked := hostsOf(workloads), servicesOf(workloads), questions{}
-	isAside := func(dir string) bool { return isOfOther(dir, environment) && namedAfter(dir, services) == nil }
+	isAside := func(dir string) bool { return isUnrelatedDir(dir, environment) && namedAfter(dir, services) == nil }
 	byDir := map[string][]File{}
 	for _, f := range files {
 		if !slices.ContainsFunc(f.Dirs, isAside) && services != nil {
@@ -48,7 +49,8 @@ func Ask(files []File, workloads []workload.Workload, environment string) {
 	}
 }
 
-// isDevelopersCopy tells that a plain .env, which is seldom deployed, names a sort of store that the scenario has.
+// isDevelopersCopy reports whether a store is probably a developer's substitute for one that the scenario already
+// has: it is of the same type, and comes from a plain .env, which is seldom deployed.
 func (s section) isDevelopersCopy(store workload.OutsideStore, workloads []workload.Workload) bool {
 	isAlike := func(other workload.OutsideStore) bool { return store.CouldBe(other.Program) }
 	return path.Base(s.file) == ".env" && slices.ContainsFunc(workloads, func(w workload.Workload) bool {
@@ -56,10 +58,11 @@ func (s section) isDevelopersCopy(store workload.OutsideStore, workloads []workl
 	})
 }
 
-// questions has the hosts that were asked about under each name.
+// questions lists the distinct host digests seen for each name of a missing call.
 type questions map[string][][sha256.Size]byte
 
-// add numbers further stores of one kind, so that one answer does not hide them.
+// add records a missing call to a store. Further stores of the same kind get numbered names, so that dismissing
+// one does not dismiss the others.
 func (q questions) add(w *workload.Workload, file string, store workload.OutsideStore) {
 	name := w.Name + "-config-" + store.Product
 	q[name] = words.Once(q[name], store.Host)

@@ -14,20 +14,20 @@ import (
 	"nines/experiments/internal/importer/yamltree"
 )
 
-// File is one of an application's configuration.
+// File is one of an application's configuration files.
 type File struct {
 	Path string   // as a question shows it
-	Dirs []string // the names of those between the repository's root and the file
+	Dirs []string // the directory names from the repository's root to the file
 	Text string
 }
 
 var (
-	// fileName has a group for each place of the profile.
+	// fileName captures the profile, with one group for each naming convention.
 	fileName   = regexp.MustCompile(`^(?:application(?:-([\w-]+))?\.(?:ya?ml|properties)|appsettings(?:\.([\w-]+))?\.json|\.env(?:\.([\w-]+))?)$`)
 	railsNames = []string{"database.yml", "cable.yml", "redis.yml", "mongoid.yml"}
 )
 
-// Is tells such a file by its path.
+// Is reports whether a path is an application configuration file.
 func Is(file string) bool {
 	name := path.Base(file)
 	if strings.HasPrefix(name, "app") || strings.HasPrefix(name, ".env") {
@@ -36,10 +36,10 @@ func Is(file string) bool {
 	return slices.Contains(railsNames, name) && path.Base(path.Dir(file)) == "config"
 }
 
-// section is a part of a file that applies as a whole.
+// section is a part of a file that is active or inactive as a whole, such as one YAML document.
 type section struct {
 	file     string
-	profiles string // with any of which it applies; "" if it always does
+	profiles string // the profiles that activate it; "" if it is always active
 	settings []workload.Setting
 }
 
@@ -48,6 +48,8 @@ var notInKey = regexp.MustCompile(`[^a-z0-9]+`)
 // keyOf gives spring.datasource.url and SPRING_DATASOURCE_URL one spelling.
 func keyOf(name string) string { return notInKey.ReplaceAllString(strings.ToLower(name), "") }
 
+// sections splits a file into sections. The profile comes from the file name, or else from Spring's activation
+// keys.
 func (f File) sections() (all []section) {
 	name := path.Base(f.Path)
 	if slices.Contains(railsNames, name) {
@@ -64,11 +66,12 @@ func (f File) sections() (all []section) {
 var (
 	assignment   = regexp.MustCompile(`(?m)^[ \t]*(?:export +|%prod\.)?([\w.\[\]-]+)[ \t]*[=:][ \t]*(.*?)(?: #.*)?$`)
 	continuation = regexp.MustCompile(`\\\r?\n[ \t]*`)
-	// These match what is no YAML. Their first group stays.
+	// These match syntax that the YAML parser rejects. Each match is replaced by its first group.
 	jsonComment   = regexp.MustCompile(`("(?:[^"\\]|\\.)*")|//.*|/\*(?s:.*?)\*/`)
 	mavenProperty = regexp.MustCompile(`(\s)@[\w.-]+@`)
 )
 
+// documents returns the flattened settings of each document in a YAML, JSON, properties or env file.
 func (f File) documents() (all [][]workload.Setting) {
 	separator, notYAML := "_", mavenProperty
 	switch path.Ext(f.Path) {
@@ -90,7 +93,8 @@ func (f File) documents() (all [][]workload.Setting) {
 	return all
 }
 
-// asText lets a file that cannot be parsed be searched all the same.
+// asText returns the whole file as one setting, so that a file that cannot be parsed is still searched for
+// addresses.
 func (f File) asText() []workload.Setting {
 	return []workload.Setting{{Name: path.Base(f.Path), Value: f.Text}}
 }
@@ -107,6 +111,8 @@ var (
 	rubyCode     = regexp.MustCompile(`(?s)<%.*?%>`)
 )
 
+// railsSections returns a section for each Rails environment. ERB lookups of ENV become ${NAME:-default}, and
+// other Ruby code is dropped.
 func (f File) railsSections() (all []section) {
 	text := rubyCode.ReplaceAllString(rubyVariable.ReplaceAllString(f.Text, "$${$1:-$2}"), "")
 	for root, problem := range yamltree.Documents([]byte(text)) {
@@ -121,9 +127,9 @@ func (f File) railsSections() (all []section) {
 	return all
 }
 
-// entries returns those of a map, with what it merges.
+// entries returns the entries of a mapping, with merge keys applied.
 func entries(n *yaml.Node) (all map[string]yaml.Node) {
-	_ = n.Load(&all, yaml.WithUniqueKeys(false)) // what is no map has none
+	_ = n.Load(&all, yaml.WithUniqueKeys(false)) // other nodes have no entries
 	return all
 }
 

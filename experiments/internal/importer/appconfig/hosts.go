@@ -9,7 +9,8 @@ import (
 	"nines/sim/words"
 )
 
-// hosts are those that the scenario accounts for, and those of a developer's own machine, with the workloads that have that name.
+// hosts maps each host name that needs no question to the workloads with that name. The value is nil for the
+// developer's machine, and for external hosts that the deployment already mentions.
 type hosts map[string][]*workload.Workload
 
 func hostsOf(workloads []workload.Workload) hosts {
@@ -24,6 +25,7 @@ func hostsOf(workloads []workload.Workload) hosts {
 				known[host] = words.Once(known[host], w)
 			}
 		}
+		// Follow is used here only to enumerate the addresses in the settings.
 		new(workload.Workload).Follow(w.Settings, func(a workload.Address) ([]*workload.Workload, string) {
 			if _, has := known[a.Host]; !has {
 				known[a.Host] = nil
@@ -34,6 +36,7 @@ func hostsOf(workloads []workload.Workload) hosts {
 	return known
 }
 
+// lookUp finds a host as SERVICE.NAMESPACE, then as a service without a namespace, and then literally.
 func (h hosts) lookUp(host string) (found []*workload.Workload, isKnown bool) {
 	service, namespace := workload.SplitHost(workload.WithoutPod(host))
 	if service == "" {
@@ -56,7 +59,7 @@ var hostSetting = regexp.MustCompile(`(?:host|[=;] *(?:server|data\s+source))=([
 
 var noHosts = []string{"true", "false", "none", "null"}
 
-// follow returns the workloads to which some settings lead, and the stores at other hosts.
+// follow returns the known workloads that the settings call, and the stores at unknown hosts.
 func (h hosts) follow(settings []workload.Setting) (callees []*workload.Workload, lacking []workload.OutsideStore) {
 	isHost := map[string]bool{}
 	for _, s := range settings {
@@ -71,10 +74,11 @@ func (h hosts) follow(settings []workload.Setting) (callees []*workload.Workload
 			callees = append(callees, found...)
 		}
 		if a.IsLocal() || isKnown {
-			return []*workload.Workload{&probe}, ""
+			return []*workload.Workload{&probe}, "" // a call to itself, which Follow ignores
 		}
-		if !strings.Contains(a.Host, ".") && (a.Port != "" || isHost[a.Host]) {
-			return nil, a.Host + ".internal" // without a domain, Follow would take it for no outside store
+		isBareHost := !strings.Contains(a.Host, ".") && (a.Port != "" || isHost[a.Host])
+		if isBareHost {
+			return nil, a.Host + ".internal" // the added domain lets Follow accept it as an external store
 		}
 		return nil, ""
 	})

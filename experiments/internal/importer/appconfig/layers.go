@@ -11,7 +11,7 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// values has those of settings by keyOf. Several of one key form a list.
+// values maps normalized keys (see keyOf) to values. Several values of one key are joined by commas.
 type values map[string]string
 
 func valuesOf(settings []workload.Setting) values {
@@ -33,7 +33,8 @@ func (v values) lookUp(name string) (value string, known bool) {
 
 var option = regexp.MustCompile(`(?:^|\s)-[-Dd]([\w.:-]+)=(\S*)`)
 
-// deployed returns what workloads are given in variables, options and mounted files.
+// deployed returns the values that the deployment passes to workloads in variables, command-line options and
+// mounted files.
 func deployed(owners ...*workload.Workload) values {
 	var all []workload.Setting
 	for _, w := range owners {
@@ -57,6 +58,7 @@ var (
 	profileName = regexp.MustCompile(`!?[\w-]+`)
 )
 
+// profiles returns the profiles that variables such as SPRING_PROFILES_ACTIVE or RAILS_ENV select.
 func (v values) profiles() (all []string) {
 	for _, key := range profileKeys {
 		all = append(all, profileName.FindAllString(workload.Expand(v[key], v.lookUp), -1)...)
@@ -66,7 +68,8 @@ func (v values) profiles() (all []string) {
 
 func hasStage(profile string) bool { return environments.Of(profile) != environments.Unmarked }
 
-// activeProfiles returns them with the weakest first. A stage that only the files choose is the developers' default.
+// activeProfiles returns the active profiles, from lowest to highest precedence. given holds the deployment's
+// values. A stage such as "dev" that only the files select is a default for developers, and is ignored.
 func activeProfiles(all []section, given values, environment string) (active []string) {
 	for _, s := range all {
 		if s.profiles == "" {
@@ -85,14 +88,16 @@ func activeProfiles(all []section, given values, environment string) (active []s
 	return append(active, named...)
 }
 
-// inactive is the strength of a section that does not apply. One without a profile has 0.
+// inactive is the precedence of a section that does not apply.
 const inactive = -1
 
-func (s section) strength(active []string) int {
+// precedence returns the section's rank among the active profiles, where higher wins, or inactive. A section
+// without a profile has rank 0, and a satisfied negation such as "!dev" has rank 1.
+func (s section) precedence(active []string) int {
 	if s.profiles == "" {
 		return 0
 	}
-	strength := inactive
+	highest := inactive
 	for _, term := range profileName.FindAllString(s.profiles, -1) {
 		name, isNegated := strings.CutPrefix(term, "!")
 		at := position(name, active)
@@ -101,12 +106,12 @@ func (s section) strength(active []string) int {
 		} else if isNegated {
 			at = 1
 		}
-		strength = max(strength, at)
+		highest = max(highest, at)
 	}
-	return strength
+	return highest
 }
 
-// position returns the last one of a profile among the active ones, counted from 1, or else inactive.
+// position returns the 1-based index of the last active profile that matches profile, or inactive.
 func position(profile string, active []string) int {
 	for i, name := range slices.Backward(active) {
 		if environments.Means(profile, name) {
@@ -119,14 +124,15 @@ func position(profile string, active []string) int {
 // effective returns the sections that apply, with their variables expanded and without what is overridden.
 func effective(all []section, given values, environment string) []section {
 	active := activeProfiles(all, given, environment)
-	all = slices.DeleteFunc(all, func(s section) bool { return s.strength(active) == inactive })
-	slices.Reverse(all) // of two alike, the later one wins
-	slices.SortStableFunc(all, func(a, b section) int { return cmp.Compare(b.strength(active), a.strength(active)) })
+	all = slices.DeleteFunc(all, func(s section) bool { return s.precedence(active) == inactive })
+	slices.Reverse(all) // at equal precedence, the later section wins
+	slices.SortStableFunc(all, func(a, b section) int { return cmp.Compare(b.precedence(active), a.precedence(active)) })
 	known := maps.Clone(given)
 	for i, s := range all {
 		all[i].settings = slices.DeleteFunc(s.settings, func(one workload.Setting) bool {
 			_, isSet := known.lookUp(one.Name)
-			return isSet || railsHost.MatchString(one.Name) && given["databaseurl"] != ""
+			yieldsToURL := railsHost.MatchString(one.Name) && given["databaseurl"] != ""
+			return isSet || yieldsToURL
 		})
 		maps.Copy(known, valuesOf(all[i].settings))
 	}

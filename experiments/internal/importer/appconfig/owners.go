@@ -14,19 +14,19 @@ import (
 // asideName matches the directories of tests, of build output, and of programs that serve no request.
 var asideName = regexp.MustCompile(`([._-]t|T)ests?$|^(it|target|build|dist|out|bin|obj|scripts|tools)$|[mM]igrat(or|ions?)$`)
 
-// isOfOther tells that a directory is for another purpose or environment.
-func isOfOther(dir, environment string) bool {
+// isUnrelatedDir reports whether a directory is for tests, build output, tools or another environment.
+func isUnrelatedDir(dir, environment string) bool {
 	stage := environments.OfWord(strings.ToLower(dir))
 	isOtherStage := stage != environments.Unmarked && stage != cmp.Or(environments.Of(environment), environments.Production)
 	return isOtherStage || asideName.MatchString(dir)
 }
 
-// servicesOf returns the workloads that may read such files, the likeliest first.
+// servicesOf returns the workloads that may read application configuration, the likeliest first.
 func servicesOf(workloads []workload.Workload) []*workload.Workload {
 	var withProfile, servers, others []*workload.Workload
 	for i := range workloads {
 		switch w := &workloads[i]; {
-		case w.Product != "" || w.Role.IsAuxiliary() || w.Role == workload.Scheduler:
+		case w.Product != "", w.Role.IsAuxiliary(), w.Role == workload.Scheduler:
 		case !w.IsApplication() || w.Role != workload.Server:
 			others = append(others, w)
 		case deployed(w).profiles() != nil:
@@ -38,10 +38,11 @@ func servicesOf(workloads []workload.Workload) []*workload.Workload {
 	return slices.Concat(withProfile, servers, others)
 }
 
-// layoutNames are those of directories within one application.
+// layoutNames are standard directories inside an application, which never identify a service.
 var layoutNames = []string{"src", "main", "resources", "config"}
 
-// ownersOf returns the services after which the nearest directory is named, or else all.
+// ownersOf returns the services that may read f: those matching the nearest enclosing directory that is named
+// after a service, or else all services.
 func ownersOf(f File, services []*workload.Workload) []*workload.Workload {
 	for _, dir := range slices.Backward(f.Dirs) {
 		if owners := namedAfter(dir, services); owners != nil && !slices.Contains(layoutNames, dir) {
@@ -51,7 +52,8 @@ func ownersOf(f File, services []*workload.Workload) []*workload.Workload {
 	return services
 }
 
-// namedAfter returns the services whose name or image a directory has. A company may come first, as in Acme.Orders.Api.
+// namedAfter returns the services whose name or image matches a directory name. Leading dotted parts are dropped
+// until one matches, so Acme.Orders.Api matches "orders".
 func namedAfter(dir string, services []*workload.Workload) (found []*workload.Workload) {
 	for ; dir != "" && found == nil; _, dir, _ = strings.Cut(dir, ".") {
 		isLike := func(name string) bool {
@@ -59,7 +61,7 @@ func namedAfter(dir string, services []*workload.Workload) (found []*workload.Wo
 		}
 		for _, w := range services {
 			image, _, _ := strings.Cut(path.Base(strings.TrimSuffix(w.Image, "/Dockerfile")), ":")
-			if isLike(w.Name) || isLike(environments.StemOf(*w)) || isLike(image) {
+			if slices.ContainsFunc([]string{w.Name, environments.StemOf(*w), image}, isLike) {
 				found = append(found, w)
 			}
 		}

@@ -19,7 +19,8 @@ type chart struct {
 // releaseName matches what helm accepts as the name of a release.
 var releaseName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?$`)
 
-// charts returns those that are no part of another, and claims their files.
+// charts returns the top-level Helm charts. It claims their templates, subcharts and library charts, so that those
+// are not treated as separate descriptions.
 func (s *survey) charts() (tops []piece) {
 	all, owned := s.unclaimed(Chart), map[string]bool{}
 	for _, f := range all {
@@ -45,6 +46,8 @@ func (s *survey) charts() (tops []piece) {
 	return tops
 }
 
+// chart describes a chart by the helm command that renders it. The chart counts as one workload, because its
+// contents are unknown until then.
 func (s *survey) chart(f *File) *Description {
 	c, _ := decode[chart](f.Text)
 	dir, release := f.dir(), strings.Join(environments.Words(c.Name), "-")
@@ -67,6 +70,7 @@ func (s *survey) chart(f *File) *Description {
 // valuesName matches the files of values in a chart, and none of its templates or subcharts.
 var valuesName = regexp.MustCompile(`^((values|envs?|environments)/.*|[^/]*)\.ya?ml$`)
 
+// values returns the values file for the preferred environment among the files of dir, or "".
 func (s *survey) values(dir string, files []string) string {
 	for _, file := range files {
 		rest, _ := below(dir, file)
@@ -88,7 +92,8 @@ func (s *survey) valuesBeside(dir string) string {
 
 var objectName = regexp.MustCompile(`[\w-]+`)
 
-// AddsTo tells that charts mention no workload of some manifests, so that they are no other form of them.
+// AddsTo reports whether the charts in d complement the manifests in other. If a chart mentions one of their
+// workloads, it is probably another way to deploy the same thing.
 func (d *Description) AddsTo(other *Description, tree Tree) bool {
 	isWorkload := func(name string) bool { return slices.ContainsFunc(other.objects[name], runs) }
 	for _, r := range d.Renderers {
@@ -101,7 +106,8 @@ func (d *Description) AddsTo(other *Description, tree Tree) bool {
 	return true
 }
 
-// afterChartName matches the rest of the path of a subchart's file or archive. That of redis-cluster is none of redis.
+// afterChartName matches what follows a subchart's name in its path, so that redis-cluster is not mistaken for
+// redis.
 var afterChartName = regexp.MustCompile(`^(/|-v?\d|\.tgz$)`)
 
 func hasSubchart(files []string, at string) bool {
@@ -111,6 +117,7 @@ func hasSubchart(files []string, at string) bool {
 	})
 }
 
+// lacksDependency reports whether "helm dependency build" must run before the chart can be rendered.
 func (c chart) lacksDependency(dir string, files []string) bool {
 	has := func(name string) bool {
 		return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, path.Join(dir, name)) })

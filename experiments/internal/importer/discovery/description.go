@@ -10,33 +10,34 @@ import (
 	"nines/experiments/internal/platform/untrusted"
 )
 
-// Description is a set of files that belong together.
+// Description is a set of files that together describe one deployment of the system.
 type Description struct {
 	Form      Form
-	Places    []string // the files and directories by which a user knows it
+	Places    []string // the files and directories that identify it in output
 	Files     []*File
-	Projects  [][]*File // of Compose, each in the order of merging
+	Projects  [][]*File // Compose projects, each with its files in merge order
 	Renderers []Renderer
-	// Doubtful are the places that were left out as alternatives, although they may add to it.
+	// Doubtful lists the places that were excluded as alternatives, but may really be part of this deployment.
 	Doubtful []string
-	// IsAskedFor tells that it comes first because the user has named its environment.
+	// IsAskedFor means that it comes first because the user has named its environment.
 	IsAskedFor bool
 
-	paths     []string // import it, together with what the renderers print
+	paths     []string // the arguments of "nines import", apart from the renderers' output
 	stage     environments.Stage
 	objects   map[string][]manifests.Identity // by name
-	workloads int
+	workloads int                             // how many of the objects run containers
 }
 
-// Renderer makes manifests of a kustomization or a chart.
+// Renderer is the command that turns a kustomization or chart into manifests. It is shown to the user, and never
+// run.
 type Renderer struct {
 	Dir     string
-	Matters bool // a scenario may depend on what it does
+	Matters bool // rendering may change the scenario
 
-	prepare, command string
+	prepare, command string // prepare, if set, must run before command
 }
 
-// Command returns the line that imports a description together with other paths.
+// Command returns the shell command that imports d together with the other paths.
 func (d *Description) Command(others []string) string {
 	line := "nines import"
 	if d.Renderers != nil {
@@ -48,7 +49,7 @@ func (d *Description) Command(others []string) string {
 	return line
 }
 
-// pipeline is written so that both sh and cmd.exe understand it.
+// pipeline returns a command that prints the output of all renderers. It works in both sh and cmd.exe.
 func pipeline(renderers []Renderer) (line string) {
 	var commands []string
 	for _, r := range renderers {
@@ -63,6 +64,7 @@ func pipeline(renderers []Renderer) (line string) {
 	return line + "(" + strings.Join(commands, " && echo --- && ") + ")"
 }
 
+// argument quotes a path for a shell, and keeps it from being read as a flag.
 func argument(file string) string {
 	if strings.HasPrefix(file, "-") {
 		file = "./" + file
@@ -111,17 +113,17 @@ func (d *Description) define(objects ...manifests.Identity) {
 	}
 }
 
-// defineWorkload adds one of which only the name is known.
+// defineWorkload records a workload of which only the name is known.
 func (d *Description) defineWorkload(name string) {
 	if d.objects[name] == nil {
 		d.define(manifests.Identity{Name: name, Runs: true})
 	}
 }
 
-// overlap counts the objects of one description by what another has of them.
+// overlap is the result of comparing the objects of one description with another's.
 type overlap struct {
 	shared, changed int // workloads that both define, and those of them that differ
-	added           int // objects that only it defines
+	added           int // objects that only the first defines
 }
 
 func (d *Description) overlap(other *Description) (n overlap) {
@@ -141,10 +143,10 @@ func (d *Description) overlap(other *Description) (n overlap) {
 	return n
 }
 
-// Overlaps tells whether two descriptions define a workload of the same name.
+// Overlaps reports whether two descriptions define a workload of the same name.
 func (d *Description) Overlaps(other *Description) bool { return d.overlap(other).shared > 0 }
 
-// Plain describes files of manifests as they are.
+// Plain returns a description of files that need no rendering.
 func Plain(files ...*File) *Description {
 	d := &Description{Files: files}
 	for _, f := range files {
@@ -154,8 +156,8 @@ func Plain(files ...*File) *Description {
 	return d
 }
 
-// IsForProduction tells that its path or its namespace says so.
+// IsForProduction reports whether the description's path or namespace indicates production.
 func (d *Description) IsForProduction() bool { return d.stage == environments.Production }
 
-// IsForTests tells that its path or its namespace says so.
+// IsForTests reports whether the description's path or namespace indicates a test environment.
 func (d *Description) IsForTests() bool { return d.stage == environments.Test }

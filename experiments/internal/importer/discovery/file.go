@@ -25,7 +25,7 @@ const (
 	Kustomization
 )
 
-// File is one that may describe a part of a system.
+// File is a file that may describe part of a system.
 type File struct {
 	Path    string
 	Form    Form
@@ -40,13 +40,14 @@ var (
 
 	versionLine = regexp.MustCompile(`(?m)^[-\s\x{a0}]*apiVersion:[ \x{a0}]*["']?(v1\b|[\w.-]+/|[{$])|\{\s*"?apiVersion"?:|"apiVersion":`)
 	kindLine    = regexp.MustCompile(`(?m)^kind:[ "']*(\w*)`)
-	// idleKind matches the kinds of objects on which no scenario depends.
+	// idleKind matches the kinds of objects that define no service, so that an error in them is not a gap in the
+	// import.
 	idleKind = regexp.MustCompile(`^(Secret|(Cron)?Job|ServiceAccount|(Cluster)?(Role|RoleBinding|Issuer)|Certificate|Namespace|Config|CustomResourceDefinition)$`)
 	// pipelineLine shows a file of a CI system, whose steps may quote manifests.
 	pipelineLine = regexp.MustCompile(`(?m)^(jobs|steps|stages|pipelines):`)
 )
 
-// FormByName returns the form that the name of a file tells, or else Manifests.
+// FormByName returns the form that a file's name implies. The default is Manifests.
 func FormByName(file string) Form {
 	switch name := path.Base(file); {
 	case name == "Chart.yaml":
@@ -59,7 +60,8 @@ func FormByName(file string) Form {
 	return Manifests
 }
 
-// Parse reads a text in UTF-8. It returns nil for one that has none of the forms.
+// Parse classifies and reads a UTF-8 file. Content takes precedence over the name. It returns nil for a file of no
+// known form.
 func Parse(name string, text []byte) *File {
 	f := &File{Path: name, Text: text}
 	f.Problem = f.Objects.Read(name, text)
@@ -68,7 +70,7 @@ func Parse(name string, text []byte) *File {
 	case byName == Chart || byName == Kustomization:
 		f.Form, f.Problem = byName, nil
 	case f.Problem == nil:
-	case compose.Is(text) || byName == Compose && hasServices(text):
+	case compose.Is(text), byName == Compose && hasServices(text):
 		f.Form, f.Problem = Compose, nil
 	case errors.Is(f.Problem, manifests.ErrNoManifest):
 		return nil
@@ -76,13 +78,13 @@ func Parse(name string, text []byte) *File {
 	return f
 }
 
-// hasServices also holds for a damaged text, of which nobody can tell.
+// hasServices reports whether a text has a non-empty services key, or might have one but cannot be parsed.
 func hasServices(text []byte) bool {
 	top, isValid := decode[map[string]yaml.Node](text)
 	return !isValid || len(top["services"].Content) > 0
 }
 
-// Matters tells whether a file with a problem may hold a part of the system.
+// Matters reports whether a file with a problem may hold a part of the system.
 func (f *File) Matters() bool {
 	if f.Text == nil || f.Form != Manifests {
 		return true
@@ -94,7 +96,7 @@ func (f *File) Matters() bool {
 
 func (f *File) dir() string { return path.Dir(f.Path) }
 
-// decode returns what fits of the first document of a text, and whether all did.
+// decode decodes as much as it can of the first YAML document in a text, and reports whether there was no error.
 func decode[T any](text []byte) (value T, isValid bool) {
 	if len(text) > yamltree.BytesMax {
 		return value, false

@@ -14,13 +14,14 @@ import (
 // alternativesMax bounds the descriptions of one form, because each takes a pass over all files.
 const alternativesMax = 12
 
-// piece is a file, a kustomization or a chart, or all that is joined of a directory.
+// piece is a candidate part of a description: a leaf (a file, kustomization or chart), or the joined leaves of a
+// directory.
 type piece struct {
 	*Description
-	at        string
+	at        string         // its path
 	leaves    []*Description // the files, kustomizations and charts in it
-	isPartial bool           // the path of its directory would import something else
-	isWanted  bool
+	isPartial bool           // importing its directory would give a different result, so commands must list its parts
+	isWanted  bool           // it contains a leaf in joiner.wanted
 }
 
 func leaf(at string, d *Description) piece {
@@ -29,15 +30,16 @@ func leaf(at string, d *Description) piece {
 
 func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
 
-// joiner makes one description of the pieces below a root.
+// joiner combines compatible pieces below a root directory into one description.
 type joiner struct {
 	root      string
 	wanted    map[*Description]bool // the leaves that come first
 	favourite environments.Stage
-	isAsked   bool // the user has named the environment, so production is not missed
+	isAsked   bool // the user chose the environment, so excluding production raises no question
 }
 
-// alternatives returns the best description, and then others until each leaf is in one.
+// alternatives returns the best description, and then further ones until every leaf is in some description or
+// alternativesMax is reached.
 func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	used := map[*Description]bool{}
 	add := func(joined piece) {
@@ -51,7 +53,8 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	}
 	for e := environments.Production; e <= environments.Test; e++ {
 		for _, p := range leaves {
-			if !used[p.Description] && len(all) < alternativesMax && p.stageBelow(s.root) == e {
+			startsAlternative := !used[p.Description] && p.stageBelow(s.root) == e
+			if startsAlternative && len(all) < alternativesMax {
 				j := joiner{root: s.root, wanted: map[*Description]bool{p.Description: true}, favourite: cmp.Or(e, environments.Production)}
 				add(j.join(s.root, leaves))
 			}
@@ -60,12 +63,14 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	return all
 }
 
+// stageBelow returns the stage in the piece's path relative to dir, or else the stage that it already has.
 func (p piece) stageBelow(dir string) environments.Stage {
 	rest, _ := below(dir, p.at)
 	return cmp.Or(environments.Of(rest), p.stage)
 }
 
-// join takes the entries of a directory by preference, and leaves out each that contradicts those before it.
+// join combines the entries of a directory greedily in order of preference, skipping each entry that is an
+// alternative to those already taken. A skipped entry that may still be needed is listed in Doubtful.
 func (j joiner) join(dir string, leaves []piece) piece {
 	entries := j.entries(dir, leaves)
 	slices.SortStableFunc(entries, j.compare)
@@ -75,7 +80,8 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		isOtherExample := holdsExamples && i > 0 && !p.isLeaf()
 		if isOtherExample || p.contradicts(joined.Description) {
 			joined.isPartial = true
-			isDeclined := j.isAsked && joined.isWanted && p.stage == environments.Production && (p.ownStage() == p.stage || p.isLeaf())
+			isProduction := p.stage == environments.Production && (p.ownStage() == p.stage || p.isLeaf())
+			isDeclined := j.isAsked && joined.isWanted && isProduction
 			if !isDeclined && p.mayAddTo(joined.Description) {
 				joined.Doubtful = append(joined.Doubtful, p.Places...)
 			}
@@ -87,9 +93,11 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		joined.isWanted = joined.isWanted || p.isWanted
 	}
 	if first := entries[0]; first.stage == environments.Unmarked && first.workloads > 0 {
-		joined.stage = min(joined.stage, environments.Unmarked) // an addition for developers does not make all of it theirs
+		joined.stage = min(joined.stage, environments.Unmarked) // a development add-on does not make the whole directory a development one
 	}
-	if !joined.isPartial && dir != j.root && (len(entries) > 1 || entries[0].isLeaf()) {
+	isWholeSubdirectory := !joined.isPartial && dir != j.root
+	onlyWrapsDirectory := len(entries) == 1 && !entries[0].isLeaf() // then the inner directory is the better name
+	if isWholeSubdirectory && !onlyWrapsDirectory {
 		joined.Places, joined.paths = []string{dir}, []string{dir}
 	}
 	slices.Sort(joined.Places)
@@ -123,24 +131,28 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 	return entries
 }
 
-// ownStage is the one that its name tells. A workload such as dev-portal or preview gives its file none.
+// ownStage returns the stage in the piece's own file or directory name. A stage word is ignored if it merely
+// starts the name of a workload, as in dev-portal.yaml.
 func (p piece) ownStage() environments.Stage {
 	isDamaged := slices.ContainsFunc(p.Files, func(f *File) bool { return f.Problem != nil })
-	if len(p.objects) == 0 && p.Renderers == nil && !isDamaged { // such as the issuers of certificates
+	definesNothing := len(p.objects) == 0 && p.Renderers == nil && !isDamaged
+	if definesNothing { // for example, a "staging" certificate issuer
 		return environments.Unmarked
 	}
 	name := path.Base(p.at)
 	for _, workload := range slices.Sorted(maps.Keys(p.objects)) {
 		first, rest, _ := strings.Cut(workload, "-")
 		isOrdinary := environments.OfWord(first) != environments.Unmarked && environments.Of(rest) == environments.Unmarked && !environments.IsUnambiguous(first)
-		if isOrdinary && p.workloads > 0 && strings.HasPrefix(name, workload) && p.objects[workload][0].Kind != "Namespace" {
+		isNamedAfterWorkload := p.workloads > 0 && strings.HasPrefix(name, workload) && p.objects[workload][0].Kind != "Namespace"
+		if isOrdinary && isNamedAfterWorkload {
 			return environments.Of(strings.TrimPrefix(name, first))
 		}
 	}
 	return environments.Of(name)
 }
 
-// compare puts first the wanted piece, then those of the favourite stage or of none, and then the others by their stages.
+// compare orders pieces by preference: wanted pieces, then pieces of the favourite stage or of no stage, then the
+// rest by stage. Larger pieces win ties.
 func (j joiner) compare(a, b piece) int {
 	return cmp.Or(
 		trueFirst(a.isWanted, b.isWanted),
@@ -153,7 +165,7 @@ func (j joiner) suits(p piece) bool {
 	return p.stage == j.favourite || p.stage == environments.Unmarked
 }
 
-// compareAlike orders two pieces of which both or neither suit.
+// compareAlike orders two pieces for which suits gives the same result.
 func (j joiner) compareAlike(a, b piece) int {
 	if !j.suits(a) {
 		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(b.workloads, a.workloads))
@@ -164,7 +176,8 @@ func (j joiner) compareAlike(a, b piece) int {
 		cmp.Compare(len(b.Renderers), len(a.Renderers)))
 }
 
-// weight lets the favourite stage win with half of the workloads, because it may have its stores elsewhere.
+// weight counts a piece's workloads, doubled for the favourite stage. This heuristic lets production win with half
+// as many workloads, because it often uses managed stores that the files do not define.
 func (j joiner) weight(p piece) int {
 	if p.stage == j.favourite {
 		return 2 * p.workloads
@@ -189,7 +202,8 @@ func (p piece) size() (bytes int) {
 	return bytes
 }
 
-// isForOtherEnvironment also holds for a copy such as web-dev, and for a small directory of what only developers run.
+// isForOtherEnvironment reports whether p belongs to another environment than d. If only one of them has a stage,
+// that requires a copy of the other's workloads, such as web-dev, or a small directory of development extras.
 func (p piece) isForOtherEnvironment(d *Description) bool {
 	switch p.stage {
 	case d.stage:
@@ -203,7 +217,7 @@ func (p piece) isForOtherEnvironment(d *Description) bool {
 
 func runs(o manifests.Identity) bool { return o.Runs }
 
-// copies tells that most of its workloads are in another description too, apart from namespaces and words such as dev.
+// copies reports whether d and other have mostly the same workloads, ignoring namespaces and d's stage words.
 func (d *Description) copies(other *Description) bool {
 	copies := 0
 	for name, named := range d.objects {
@@ -214,7 +228,8 @@ func (d *Description) copies(other *Description) bool {
 	return 2*copies > min(d.workloads, other.workloads)
 }
 
-// contradicts tells an alternative from a complement. Two services that each bring a copy of one store are joined.
+// contradicts reports whether p is an alternative to d rather than a complement. Sharing exactly half of the
+// workloads unchanged is allowed, so two services that each ship the same database manifest are joined.
 func (p piece) contradicts(d *Description) bool {
 	n, fewer := p.overlap(d), min(p.workloads, d.workloads)
 	isMostlyShared := 2*n.shared > fewer || 2*n.shared == fewer && n.changed > 0
@@ -222,7 +237,7 @@ func (p piece) contradicts(d *Description) bool {
 	return p.isForOtherEnvironment(d) || isMostlyShared || addsNothing
 }
 
-// mayAddTo tells whether it could be wrong to leave a piece out.
+// mayAddTo reports whether a piece that was skipped as an alternative might still be part of the deployment d.
 func (p piece) mayAddTo(d *Description) bool {
 	if p.stage == environments.Production && d.stage != environments.Production {
 		return true

@@ -12,11 +12,11 @@ import (
 )
 
 var (
-	listingKeys = []string{"resources", "bases", "components"}
-	idleKeys    = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"}
+	listingKeys = []string{"resources", "bases", "components"}                                                   // keys that list resources
+	idleKeys    = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"} // keys that cannot affect the scenario
 )
 
-// overlay is a kustomization while its resources are followed.
+// overlay is the state of resolving one kustomization and its bases.
 type overlay struct {
 	*survey
 	top       *File
@@ -24,12 +24,12 @@ type overlay struct {
 	resources []*File
 	generated map[string]map[string]string // the data of ConfigMaps, by name
 	flags     []string                     // that kubectl needs
-	isCircle  bool
-	changes   bool
-	matters   bool // a scenario may depend on the changes
+	isCycle   bool                         // its resources lead back to top
+	changes   bool                         // its output differs from the plain resources, so it needs kubectl
+	matters   bool                         // a scenario may depend on the changes
 }
 
-// kustomizations returns those that no other one refers to, and claims the files of all.
+// kustomizations returns the top-level kustomizations, and claims every file that any kustomization refers to.
 func (s *survey) kustomizations() (tops []piece) {
 	var all []*overlay
 	for _, f := range s.unclaimed(Kustomization) {
@@ -37,7 +37,7 @@ func (s *survey) kustomizations() (tops []piece) {
 		all = append(all, s.overlay(f))
 	}
 	for _, o := range all {
-		if !s.claimed[o.top.Path] || o.isCircle {
+		if !s.claimed[o.top.Path] || o.isCycle {
 			tops = append(tops, o.piece())
 		}
 	}
@@ -50,12 +50,13 @@ func (s *survey) overlay(top *File) *overlay {
 	return o
 }
 
+// follow collects the resources of a kustomization recursively, and records whether it transforms them.
 func (o *overlay) follow(f *File) {
 	keys, isValid := decode[map[string]yaml.Node](f.Text)
 	if !isValid || f.Problem != nil {
 		o.change(true)
 	}
-	if keys["kind"].Value == "Component" { // it is an option, and no system
+	if keys["kind"].Value == "Component" { // an optional part, never deployed alone
 		o.claimed[f.Path] = true
 	}
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
@@ -75,6 +76,8 @@ func (o *overlay) follow(f *File) {
 
 func (o *overlay) change(matters bool) { o.changes, o.matters = true, o.matters || matters }
 
+// transform records a key that modifies resources. Only image tags and the top-level namespace are known not to
+// affect the scenario.
 func (o *overlay) transform(f *File, key string, values []string) {
 	setsOnlyTags := key == "images" && !slices.Contains(values, "newName")
 	movesAll := key == "namespace" && f == o.top
@@ -100,7 +103,7 @@ func (o *overlay) add(dir, name string) {
 		}
 	}
 	if f == nil || o.seen[f] { // it is remote, outside the given paths, or deployed twice
-		o.isCircle = o.isCircle || f == o.top
+		o.isCycle = o.isCycle || f == o.top
 		o.change(true)
 		return
 	}
@@ -112,6 +115,8 @@ func (o *overlay) add(dir, name string) {
 	}
 }
 
+// piece returns the kustomization as a leaf: its unmodified resources, and the kubectl command if it modifies
+// them.
 func (o *overlay) piece() piece {
 	dir := o.top.dir()
 	d := Plain(o.resources...)

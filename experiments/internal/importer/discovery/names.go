@@ -16,23 +16,24 @@ var (
 	exampleNames = strings.Fields("example examples sample samples demos tutorial tutorials")
 	testNames    = strings.Fields("test tests testing testdata test-data test_data fixture fixtures __fixtures__ __tests__ e2e")
 	retiredNames = strings.Fields("old deprecated archived")
-	// ambiguousNames are those of services too.
+	// ambiguousNames usually mark auxiliary directories, but may also be the names of services.
 	ambiguousNames   = strings.Fields("doc docs documentation demo archive ci hack spec")
 	serviceListNames = strings.Fields("services apps base")
 )
 
-// IsForDeployment tells that a directory's name is a usual one for manifests or Compose files.
+// IsForDeployment reports whether a directory's name is a usual one for manifests or Compose files.
 func IsForDeployment(name string) bool {
 	return slices.Contains(deploymentNames, strings.ToLower(strings.TrimPrefix(name, ".")))
 }
 
-// MayBeService tells that a directory lies where each service has one.
+// MayBeService reports whether a directory's parent, such as services or k8s, usually has one subdirectory per
+// service.
 func MayBeService(dir string) bool {
 	parent := path.Base(path.Dir(dir))
 	return IsForDeployment(parent) || slices.Contains(serviceListNames, parent) || environments.OfWord(parent) != environments.Unmarked
 }
 
-// IsAside tells that a directory holds tests, examples or documentation, and not the system itself.
+// IsAside reports whether a directory holds tests, examples or documentation, and not the system itself.
 func IsAside(dir string) bool {
 	name := strings.ToLower(path.Base(dir))
 	if slices.Contains(ambiguousNames, name) {
@@ -41,7 +42,7 @@ func IsAside(dir string) bool {
 	return slices.Contains(exampleNames, name) || slices.Contains(testNames, name) || slices.Contains(retiredNames, name)
 }
 
-// below returns a path without a directory that holds it.
+// below returns the path of file relative to dir, and whether file is inside dir.
 func below(dir, file string) (rest string, isBelow bool) {
 	switch dir {
 	case file:

@@ -9,7 +9,7 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// outline is what tells how a Compose file relates to others.
+// outline holds the fields of a Compose file that show how it relates to other Compose files.
 type outline struct {
 	Include  yaml.Node
 	Services map[string]struct {
@@ -32,7 +32,7 @@ func (s *survey) outline(f *File) outline {
 	return o
 }
 
-// references returns paths among which are those that a file includes or extends.
+// references returns a superset of the paths that the file includes or extends: every scalar under those keys.
 func (o outline) references(dir string) []string {
 	all := scalars(o.Include)
 	for _, service := range o.Services {
@@ -44,10 +44,12 @@ func (o outline) references(dir string) []string {
 	return all
 }
 
-// isComplete tells that Compose would know what to run for each service.
+// isComplete reports whether the file can run alone: every service has an image, a build or a base, or may get one
+// from an include.
 func (o outline) isComplete() bool {
 	for _, service := range o.Services {
-		if service.Image.IsZero() && service.Build.IsZero() && service.Extends.IsZero() {
+		lacksImage := service.Image.IsZero() && service.Build.IsZero() && service.Extends.IsZero()
+		if lacksImage {
 			return !o.Include.IsZero()
 		}
 	}
@@ -57,8 +59,8 @@ func (o outline) isComplete() bool {
 // hostPattern matches a word where an address has its host, and not its scheme.
 var hostPattern = regexp.MustCompile(`(?:^|//|[@=, ])([\w.-]+)(?:$|:\d|/)`)
 
-// needs tells whether a file is meant to be laid over another. One that is complete by itself is so if it
-// mentions a service that only the other defines, or if it has only some services and connects none.
+// needs reports whether the file is an override of base. It is if it is incomplete, if it refers to a service that
+// only base defines, or if it has fewer services and no connections between them.
 func (o outline) needs(base outline) bool {
 	isConnected := false
 	for _, service := range o.Services {
@@ -71,11 +73,13 @@ func (o outline) needs(base outline) bool {
 		}
 		isConnected = isConnected || !service.DependsOn.IsZero() || !service.EnvFile.IsZero()
 	}
-	return !o.isComplete() || !isConnected && len(o.Services) < len(base.Services)
+	isFragment := !isConnected && len(o.Services) < len(base.Services)
+	return !o.isComplete() || isFragment
 }
 
 var looksLikeAddress = regexp.MustCompile(`://|_(HOST|URL|URI|ADDR)\b`)
 
+// lacksHost reports whether a value refers to a service that base defines and o does not.
 func (o outline) lacksHost(value string, base outline) bool {
 	return slices.ContainsFunc(hostPattern.FindAllStringSubmatch(value, -1), func(match []string) bool {
 		return base.defines(match[1]) && !o.defines(match[1])

@@ -38,27 +38,31 @@ func (s *survey) claimReferences(f *File) {
 	for _, target := range s.outline(f).references(f.dir()) {
 		_, isAbove := below(path.Dir(target), f.Path)
 		isMain := isAbove && slices.Contains(defaultNames, path.Base(target))
-		s.claimed[target] = s.claimed[target] || target != f.Path && !isMain
+		isPart := target != f.Path && !isMain
+		s.claimed[target] = s.claimed[target] || isPart
 	}
 }
 
-// stacks returns the lists of files in which one may be meant to run, the likeliest first.
+// stacks returns the likely ways to run f, best first. Each is a list of files, as for "docker compose -f A -f B".
 func (s *survey) stacks(f *File) [][]*File {
 	o, siblings := s.outline(f), s.composeFiles[f.dir()]
 	base, override := baseAmong(siblings), firstNamed(siblings, overrideNames)
-	for dir := f.dir(); (base == nil || base == f) && !o.isComplete() && dir != path.Dir(dir); {
+	// An incomplete file may override a base in a parent directory.
+	lacksBase := func() bool { return (base == nil || base == f) && !o.isComplete() }
+	for dir := f.dir(); lacksBase() && dir != path.Dir(dir); {
 		dir = path.Dir(dir)
 		base = cmp.Or(baseAmong(s.composeFiles[dir]), base)
 	}
+	isForeign := base == nil && !o.isComplete() && FormByName(f.Path) != Compose
 	switch {
-	case base == nil && !o.isComplete() && FormByName(f.Path) != Compose:
+	case isForeign:
 		return nil // the settings of some other program
 	case f == base && override != nil:
 		return [][]*File{{f, override}}
-	case f == base || base == nil || slices.Contains(o.references(f.dir()), base.Path):
+	case f == base, base == nil, slices.Contains(o.references(f.dir()), base.Path):
 		return [][]*File{{f}}
 	case f == override && f.dir() == base.dir():
-		return nil
+		return nil // already part of the base's stack
 	case !o.isComplete():
 		return [][]*File{{base, f}}
 	case slices.Contains(defaultNames, path.Base(f.Path)) || !o.Include.IsZero():
@@ -80,7 +84,7 @@ func firstNamed(files []*File, names []string) *File {
 	return nil
 }
 
-// baseAmong returns the file of a directory over which others are laid, or nil.
+// baseAmong returns the Compose file that the others in its directory override, or nil.
 func baseAmong(files []*File) *File {
 	base := firstNamed(files, defaultNames)
 	if i := slices.IndexFunc(files, isShared); base == nil && i >= 0 {
@@ -93,6 +97,7 @@ func isShared(f *File) bool {
 	return slices.ContainsFunc(environments.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
 }
 
+// project describes a stack of Compose files. The path of the last file determines its stage.
 func (s *survey) project(files []*File) *Description {
 	d := Plain(files...)
 	d.Form, d.Projects = Compose, [][]*File{files}
@@ -106,51 +111,58 @@ func (s *survey) project(files []*File) *Description {
 	return d
 }
 
-// rank prefers a project that is for no lesser environment, then one of the whole repository to one of a
-// service or tool, then production, and then what docker compose takes by default.
+// rank returns the sort key of a Compose project. Keys are compared element by element, and lower is better.
 func (s *survey) rank(d *Description) []int {
 	last := d.Files[len(d.Files)-1]
 	rest, _ := below(s.root, last.dir())
 	dirs := strings.FieldsFunc(rest, func(r rune) bool { return r == '/' })
-	detours := 0
+	unrelatedDirs := 0
 	for _, name := range dirs {
 		if !IsForDeployment(name) && environments.Of(name) == environments.Unmarked {
-			detours++
+			unrelatedDirs++
 		}
 	}
-	oddness, services := len(environments.Words(path.Base(last.Path))), len(s.outline(last).Services)
+	nameWords, services := len(environments.Words(path.Base(last.Path))), len(s.outline(last).Services)
 	if s.isDefault(d.Files) {
-		oddness, services = 0, d.workloads
+		nameWords, services = 0, d.workloads
 	}
-	return []int{int(max(d.stage, environments.Unmarked)), detours, int(d.stage), len(dirs), oddness, -services}
+	return []int{
+		int(max(d.stage, environments.Unmarked)), // production or unmarked, before staging and the rest
+		unrelatedDirs,                            // the whole repository's project, before that of one service or tool
+		int(d.stage),                             // production before unmarked
+		len(dirs),                                // close to the root
+		nameWords,                                // the default file name, then short names
+		-services,
+	}
 }
 
-// isDefault tells that docker compose takes these files when none is named.
+// isDefault reports whether docker compose takes these files when none is named.
 func (s *survey) isDefault(stack []*File) bool {
 	first, last := stack[0], stack[len(stack)-1]
 	hasNoOther := first == last || slices.Contains(overrideNames, path.Base(last.Path))
 	return hasNoOther && first == firstNamed(s.composeFiles[first.dir()], defaultNames)
 }
 
-// joinByNetworks adds to the best project those of other directories that share a network with it.
+// joinByNetworks merges into the best project, all[0], the projects in other directories that share a Docker
+// network with it. A project that redefines one of its services remains an alternative.
 func (s *survey) joinByNetworks(all []*Description) []*Description {
 	for i := 1; i < len(all); i++ {
 		best, d := all[0], all[i]
 		isBeside := func(f *File) bool { return f.dir() == d.Files[0].dir() }
 		isLesser := d.stage > max(best.stage, environments.Unmarked)
 		switch {
-		case isLesser || slices.ContainsFunc(best.Files, isBeside) || !s.shareNetwork(best, d):
+		case isLesser, slices.ContainsFunc(best.Files, isBeside), !s.shareNetwork(best, d):
 		case d.Overlaps(best):
 			if d.overlap(best).added > 0 {
 				best.Doubtful = words.Once(best.Doubtful, d.Places[0])
 			}
 		default:
 			best.Add(d)
-			best.paths = nil // several named files would be one project
+			best.paths = nil // list directories, because named files would be merged as overrides
 			for _, files := range best.Projects {
 				best.paths = append(best.paths, files[0].dir())
 			}
-			all, i = slices.Delete(all, i, i+1), 0 // it may bring further networks
+			all, i = slices.Delete(all, i, i+1), 0 // start again, because d may add networks
 		}
 	}
 	return all

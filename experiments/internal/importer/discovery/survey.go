@@ -10,7 +10,7 @@ import (
 
 // Tree gives the files that others refer to.
 type Tree interface {
-	// Text returns that of any file within the given paths, or "".
+	// Text returns the content of a file within the given paths, or "".
 	Text(name string) string
 	// Open returns nil for a file that is absent, out of reach or of no known form.
 	Open(path string) *File
@@ -18,21 +18,21 @@ type Tree interface {
 	List(dir string) []string
 }
 
-// Found is what some files describe.
+// Found lists the descriptions in a set of files.
 type Found struct {
 	Readable []*Description // of manifests and of Compose, the best first
 	Charts   []*Description // the best first
 	Unlisted []string       // manifests beside a kustomization that does not deploy them
 }
 
-// survey sorts the files below one directory.
+// survey is the state of classifying the files below one directory.
 type survey struct {
 	Tree
 	root         string
 	environment  string // that the user asks for; may be ""
 	files        []*File
-	claimed      map[string]bool    // the paths of files that are part of another
-	kustomized   map[string]bool    // directories
+	claimed      map[string]bool    // files that belong to a chart, kustomization or project, and do not stand alone
+	kustomized   map[string]bool    // directories that contain a kustomization
 	composeFiles map[string][]*File // by directory
 	outlines     map[*File]outline
 }
@@ -46,7 +46,8 @@ func (s *survey) unclaimed(form Form) []*File {
 	return slices.DeleteFunc(slices.Clone(s.files), func(f *File) bool { return f.Form != form || s.claimed[f.Path] })
 }
 
-// Survey finds the descriptions among the files below a directory. Those of an environment come first, unless that is "".
+// Survey finds and ranks the descriptions among the files below root. If environment is not "", its descriptions
+// come first.
 func Survey(root, environment string, files []*File, tree Tree) (found Found) {
 	files = slices.SortedFunc(slices.Values(files), func(a, b *File) int { return cmp.Compare(a.Path, b.Path) })
 	s := newSurvey(root, files, tree)
@@ -64,14 +65,15 @@ func Survey(root, environment string, files []*File, tree Tree) (found Found) {
 	}
 	clusters, projects := s.alternatives(leaves), s.projects()
 	found.Readable = slices.Concat(clusters, projects)
-	if clusters != nil && projects != nil && beats(projects[0], clusters[0]) {
+	hasBoth := clusters != nil && projects != nil
+	if hasBoth && beats(projects[0], clusters[0]) {
 		found.Readable = slices.Concat(projects, clusters)
 	}
 	slices.SortStableFunc(found.Readable, askedFirst)
 	return found
 }
 
-// namespaceStage returns the environment that the namespaces of all objects of a file tell.
+// namespaceStage returns the stage that all namespaces in a file agree on, or Unmarked.
 func namespaceStage(f *File) environments.Stage {
 	var all []environments.Stage
 	for _, o := range f.Objects.Identities() {
@@ -85,10 +87,12 @@ func namespaceStage(f *File) environments.Stage {
 	return all[0]
 }
 
-// wholeSystemMin is the number of services beside which a single, different workload of Kubernetes is a stray.
+// wholeSystemMin is a heuristic: a Compose project with this many services is more likely the whole system than a
+// single, unrelated Kubernetes workload.
 const wholeSystemMin = 3
 
-// beats tells the exceptions to the rule that a team with both runs Kubernetes in production.
+// beats reports whether a Compose project is preferred to the manifests. It usually is not, because a team with
+// both tends to run Kubernetes in production.
 func beats(project, cluster *Description) bool {
 	if project.stage == environments.Production && cluster.stage > environments.Unmarked {
 		return true
@@ -97,8 +101,8 @@ func beats(project, cluster *Description) bool {
 	return isStray && cluster.Renderers == nil && project.stage <= cluster.stage
 }
 
-// Named describes files that a user has chosen, so that all of one form belong together.
-// Compose files merge in their order.
+// Named describes the files that the user listed explicitly. All files of one form make one description, and
+// Compose files are merged in the given order.
 func Named(files []*File, tree Tree) (found Found) {
 	s := newSurvey(".", files, tree)
 	if plain := s.unclaimed(Manifests); len(plain)+len(s.unclaimed(Kustomization)) > 0 {

@@ -8,8 +8,8 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
-// wanted returns the pieces of the environment that the user asks for. Its stage counts only if none has
-// its name, so that qa and uat stay apart. Production needs no such help.
+// wanted returns the pieces of the requested environment. Matches by name take precedence over matches by stage,
+// so that "qa" does not select "uat" as well. It returns nil for production, which is preferred anyway.
 func (s *survey) wanted(all []piece) map[*Description]bool {
 	if s.environment == "" || environments.Means(s.environment, "production") {
 		return nil
@@ -46,12 +46,13 @@ func (s *survey) labels(p piece) (all []string) {
 	return append(all, strings.FieldsFunc(rest, func(r rune) bool { return r == '/' || r == '.' })...)
 }
 
-// admits tells that a stage does not contradict the wanted environment.
+// admits reports whether a stage does not contradict the wanted environment.
 func (s *survey) admits(stage environments.Stage) bool {
 	wanted := environments.Of(s.environment)
 	return stage == wanted || stage == environments.Unmarked || wanted == environments.Unmarked
 }
 
+// favourite returns the stage of the requested environment. The default is production.
 func (s *survey) favourite() environments.Stage {
 	return cmp.Or(environments.Of(s.environment), environments.Production)
 }
@@ -68,7 +69,7 @@ func (s *survey) best(leaves []piece) piece {
 	return joiner{root: s.root, favourite: environments.Production}.join(s.root, leaves)
 }
 
-// markProjects finds those of the wanted environment by their last files.
+// markProjects sets IsAskedFor on the Compose projects whose last file belongs to the requested environment.
 func (s *survey) markProjects(all []*Description) {
 	var pieces []piece
 	for _, d := range all {

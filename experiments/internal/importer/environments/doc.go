@@ -1,5 +1,5 @@
-// Package environments tells production from staging and the like, by the names that teams give them.
+// Package environments recognizes production, staging and other environments by their conventional names.
 //
-// An import takes one environment, because a machine in staging is no spare for production. The labels of
-// traces, the paths of a repository, the profiles of Compose and the namespaces of a cluster all go by these names.
+// An import uses one environment, because a machine in staging adds no redundancy to production. The same
+// names are applied to trace labels, repository paths, Compose profiles and Kubernetes namespaces.
 package environments

@@ -9,14 +9,15 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// Groups has the environments that share a namespace, by the names of their workloads. Each is
-// written as a pattern, such as shop/*-staging, and counts as a namespace of its own.
+// Groups maps a workload's name to its environment when several environments share a namespace. Each environment
+// is written as a pattern, such as shop/*-staging, and is treated as a namespace of its own.
 type Groups map[string]string
 
 // Of returns the group of a workload, or else its namespace.
 func (g Groups) Of(w workload.Workload) string { return cmp.Or(g[w.Name], Namespace(w.Namespace)) }
 
-// GroupsOf takes a word for an environment if a workload with it has a twin, as web-staging has in web or web-prod.
+// GroupsOf finds environments in workload names. A prefix or suffix counts only if some workload with it has a
+// counterpart, as web-staging has in web or web-prod.
 func GroupsOf(workloads []workload.Workload) Groups {
 	twins := map[[2]string][]affix{}
 	for _, w := range workloads {
@@ -42,10 +43,10 @@ func GroupsOf(workloads []workload.Workload) Groups {
 	return groups
 }
 
-// affix is the word of a stage at one end of a name. The zero value is that of a name without one.
+// affix is a stage word at the start or end of a workload's name. The zero value means that there is none.
 type affix struct {
 	pattern string
-	isSure  bool // unlike those of link-preview and dev-portal
+	isSure  bool // false if it may be an ordinary word, as in link-preview or dev-portal
 }
 
 var sureSuffixes = []string{"stg", "preprod", "qa", "uat", "dev"}
@@ -66,9 +67,9 @@ func affixOf(w workload.Workload) affix {
 }
 
 var (
-	// previewName is that of a namespace for one pull request or branch.
+	// previewName matches the namespace of a pull request or branch.
 	previewName = regexp.MustCompile(`(^|-)[pm]r-?\d+(-|$)|^(pr|mr|review|feature|feat)-`)
-	// ordinaryName only looks like one.
+	// ordinaryName matches the false positives of previewName, such as review-service.
 	ordinaryName = regexp.MustCompile(`^(review|feature)-(service|api|system|store|flags?|toggles?)($|-)|-(prod|production|prd|staging)$`)
 )
 

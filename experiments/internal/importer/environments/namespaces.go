@@ -10,12 +10,12 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// Namespace returns that of an object, as kubectl chooses it by default.
+// Namespace returns the namespace written in a manifest, or "default" if there is none.
 func Namespace(written string) string { return cmp.Or(written, defaultNamespace) }
 
 const defaultNamespace = "default"
 
-// namespace has the workloads of one by the stems of their names.
+// namespace summarizes the workloads in a namespace, by the stems of their names, for comparison with another.
 type namespace struct {
 	name     string
 	home     string // the real namespace, if it is one of the Groups; or else its name
@@ -26,7 +26,8 @@ type namespace struct {
 	programs map[string]bool // the services, each with its image
 }
 
-// StemOf returns the name that a workload shares with its copies. One that several namespaces have ends in its own.
+// StemOf returns a workload's name without stage words and without the namespace suffix that made it unique. The
+// result is the same in every environment.
 func StemOf(w workload.Workload) string { return Stem(strings.TrimSuffix(w.Name, "-"+w.Namespace)) }
 
 // registryAndTag matches the parts of an image that differ between environments.
@@ -56,8 +57,9 @@ func namespacesOf(workloads []workload.Workload, groups Groups) []*namespace {
 	return slices.Collect(maps.Values(all))
 }
 
-// areCopies tells whether two namespaces run the same system. A name in common shows that only if
-// their own names agree too, because different applications each have a frontend and a redis.
+// areCopies reports whether two namespaces are environments of the same application. Either most services match in
+// name and image, or the namespaces have related names (shop and shop-dev) and share a workload name. A shared
+// workload name alone proves nothing, because many applications have a "frontend" and a "redis".
 func areCopies(a, b *namespace) bool {
 	if cmp.Or(cmp.Compare(a.stage, b.stage), len(b.services)-len(a.services)) > 0 {
 		a, b = b, a // b is the copy, which may have only a part of the system
@@ -66,7 +68,8 @@ func areCopies(a, b *namespace) bool {
 	isNamedAsCopy := a.stem == b.stem && b.stage != Unmarked
 	areOnlyStores := len(a.services)+len(b.services) == 0
 	isMostlyShared := 2*countShared(a.programs, b.programs) > len(b.services)
-	return isMostlyShared || isNamedAsCopy && (services > 0 || areOnlyStores && stores > 0)
+	sharesWorkload := services > 0 || areOnlyStores && stores > 0
+	return isMostlyShared || isNamedAsCopy && sharesWorkload
 }
 
 func countShared(a, b map[string]bool) (n int) {
@@ -78,13 +81,13 @@ func countShared(a, b map[string]bool) (n int) {
 	return n
 }
 
-// Wish says which environment to take. The zero value asks for production.
+// Wish is the requested environment. The zero value selects production.
 type Wish struct {
 	Name   string          // of a namespace, or of a stage
 	Traced map[string]bool // the namespaces that traces show, which all stay
 }
 
-// fit is how well a namespace meets a wish. An earlier one is better.
+// fit is how well a namespace matches a Wish. Lower is better.
 type fit int
 
 const (
@@ -111,30 +114,32 @@ func (w Wish) fit(n *namespace) fit {
 	return noFit
 }
 
-// excludes tells that only one of two namespaces can be taken. Regions and tenants run side by side,
-// unless one of them is asked for.
+// excludes reports whether choosing the namespace taken rules out other. Copies at the same production or unmarked
+// stage are regions or tenants, which run side by side, so both stay unless the user named one.
 func (w Wish) excludes(taken, other *namespace) bool {
 	if taken.home == other.home && max(taken.stage, other.stage) <= Unmarked {
-		return false // what has no word beside web-prod may be shared
+		return false // an unmarked workload next to web-prod may be shared by all environments
 	}
 	runSideBySide := taken.stage == other.stage && taken.stage <= Unmarked
 	isSingledOut := w.fit(taken) == byName && taken.stem != ""
-	return (!runSideBySide || isSingledOut) && !w.Traced[other.name] && areCopies(taken, other)
+	areAlternatives := !runSideBySide || isSingledOut
+	return areAlternatives && !w.Traced[other.name] && areCopies(taken, other)
 }
 
-// Choice has the sorted namespaces that are environments. Those of shared databases and the like are in neither list.
+// Choice lists the chosen (Taken) and excluded (Left) environments by namespace, sorted. A namespace without
+// copies, such as one for shared databases, is in neither list.
 type Choice struct {
 	Taken, Left []string
 	Groups
 }
 
-// Takes tells that a workload is of a taken environment.
+// Takes reports whether a workload belongs to a chosen environment.
 func (c Choice) Takes(w workload.Workload) bool { return slices.Contains(c.Taken, c.Of(w)) }
 
-// Leaves tells that a workload is of another environment.
+// Leaves reports whether a workload belongs to an excluded environment.
 func (c Choice) Leaves(w workload.Workload) bool { return slices.Contains(c.Left, c.Of(w)) }
 
-// Choose takes one of the namespaces that run the same system.
+// Choose picks the best match for wish from each set of namespaces that run the same application.
 func Choose(workloads []workload.Workload, wish Wish) Choice {
 	groups := GroupsOf(workloads)
 	all := namespacesOf(workloads, groups)
@@ -152,7 +157,7 @@ func Choose(workloads []workload.Workload, wish Wish) Choice {
 	return Choice{slices.Sorted(maps.Keys(taken)), slices.Sorted(maps.Keys(left)), groups}
 }
 
-// Means tells whether what a user has asked for is a namespace, or its stage.
+// Means reports whether the requested environment is the name of a namespace, or a name for its stage.
 func Means(wanted, namespace string) bool {
 	isItsStage := Stem(wanted) == "" && Of(wanted) != Unmarked && Of(wanted) == Of(namespace)
 	return isItsStage || strings.EqualFold(wanted, namespace)

@@ -7,10 +7,10 @@ import (
 	"unicode"
 )
 
-// Stage is what an environment is meant for. An earlier one is preferred.
+// Stage is the purpose of an environment. Lower values are closer to production, and are preferred.
 type Stage int
 
-// The zero value is that of a name which tells none.
+// The zero value, Unmarked, is the stage of a name without a stage word.
 const (
 	Production Stage = iota - 1
 	Unmarked
@@ -30,7 +30,7 @@ var stages = map[string]Stage{
 	"test": Test, "tests": Test, "testing": Test, "ci": Test, "e2e": Test,
 }
 
-// ProductionNames are the spellings of that word, the full one first.
+// ProductionNames lists the spellings of "production", the canonical one first.
 var ProductionNames = []string{"production", "prod", "prd"}
 
 // Canonical gives the spellings of one environment one name.
@@ -42,7 +42,8 @@ func Canonical(name string) string {
 	return name
 }
 
-// IsUnambiguous tells that a word means an environment wherever it stands, unlike those of dev-portal and live-chat.
+// IsUnambiguous reports whether a word always names an environment, unlike "dev" in dev-portal or "live" in
+// live-chat.
 func IsUnambiguous(word string) bool {
 	return word == "staging" || slices.Contains(ProductionNames, word)
 }
@@ -60,13 +61,14 @@ func Of(name string) Stage {
 	return Unmarked
 }
 
-// OfLabel is Of for what can only be the name of an environment. So the start of a word suffices,
-// as in devcluster, and prod-test is no production.
+// OfLabel is like Of, for a label that is known to name an environment. A prefix of a word is enough, as in
+// devcluster, and the stage furthest from production wins, as in prod-test.
 func OfLabel(label string) Stage {
 	least := Of(label)
 	for _, word := range Words(label) {
 		for start, stage := range stages {
-			if stage > Unmarked && strings.HasPrefix(word, start) && !ordinaryStarts[start] {
+			startsWithStage := strings.HasPrefix(word, start) && !ordinaryStarts[start]
+			if stage > Unmarked && startsWithStage {
 				least = max(least, stage)
 			}
 		}
@@ -85,7 +87,8 @@ func Stem(name string) string {
 
 var notProduction = regexp.MustCompile(`(pre|non)[-_. ]?prod(uction)?`)
 
-// Words returns those of a name in lower case. Pre-production is one, because it is no production.
+// Words splits a name into lower-case words. "pre-production" becomes "preprod", so that it is not mistaken for
+// production.
 func Words(name string) []string {
 	name = notProduction.ReplaceAllString(strings.ToLower(name), "${1}prod")
 	return strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })

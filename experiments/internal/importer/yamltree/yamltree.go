@@ -18,13 +18,20 @@ const BytesMax = 16 << 20
 // DepthMax is the deepest nesting that is read.
 const DepthMax = 200
 
+// Aliases may expand a text to expansionFactor times its size plus expansionSlack bytes. This heuristic leaves
+// room for ordinary anchors, and stops exponential expansion ("billion laughs").
+const (
+	expansionFactor = 2
+	expansionSlack  = 1 << 20
+)
+
 var (
 	startsJSON = regexp.MustCompile(`^[\s[]*\{\s*"`)
 	nextJSON   = regexp.MustCompile(`(\}\s*\n)\{`)
 	surrogate  = regexp.MustCompile(`\\u[dD][89a-fA-F]`)
 )
 
-// Problem is what is wrong with a text, in words that quote nothing of it.
+// Problem is an error in a text. It never quotes the text, which may contain passwords.
 type Problem struct {
 	Line int // 0 if it is unknown
 	Text string
@@ -34,7 +41,7 @@ type Problem struct {
 // by the node of its anchor, so a node may have several parents.
 func Documents(raw []byte) iter.Seq2[*yaml.Node, *Problem] {
 	return func(yield func(*yaml.Node, *Problem) bool) {
-		text, r := asYAML(raw), resolver{left: 2*len(raw) + 1<<20}
+		text, r := asYAML(raw), resolver{left: expansionFactor*len(raw) + expansionSlack}
 		loader, _ := yaml.NewLoader(bytes.NewReader(text)) // only an option could be wrong
 		for {
 			var root yaml.Node
@@ -51,7 +58,8 @@ func Documents(raw []byte) iter.Seq2[*yaml.Node, *Problem] {
 	}
 }
 
-// asYAML mends JSON: kubectl and jq print one object after another, and YAML refuses the escapes of an emoji.
+// asYAML makes a JSON stream acceptable to the YAML parser, keeping line numbers. It separates the consecutive
+// objects that kubectl and jq print, and replaces escaped surrogates, which YAML rejects, by harmless characters.
 func asYAML(raw []byte) []byte {
 	if !startsJSON.Match(raw) {
 		return raw
@@ -59,8 +67,9 @@ func asYAML(raw []byte) []byte {
 	return surrogate.ReplaceAll(nextJSON.ReplaceAll(raw, []byte("$1--- {")), []byte(`\u25`))
 }
 
+// resolver replaces aliases by their anchors, while enforcing the limits on size and depth.
 type resolver struct {
-	left int // how much the text may still hold, with its aliases written out
+	left int // the remaining size limit: one per node, plus the bytes of its value
 }
 
 func (r *resolver) resolve(n *yaml.Node, depth int) *Problem {
@@ -81,7 +90,12 @@ func (r *resolver) resolve(n *yaml.Node, depth int) *Problem {
 
 // advice names a likely cause of a syntax error that is hard to see, or comes from pasting.
 func advice(raw []byte) string {
-	for _, cause := range [][2]string{{"\n```", "remove the fences of Markdown"}, {"\u00a0", "replace the no-break spaces"}, {"\n\t", "indent with spaces, not with tabs"}} {
+	causes := [][2]string{ // the text to look for, and the advice
+		{"\n```", "remove the Markdown code fences"},
+		{"\u00a0", "replace the no-break spaces"},
+		{"\n\t", "indent with spaces, not with tabs"},
+	}
+	for _, cause := range causes {
 		if bytes.Contains(raw, []byte(cause[0])) && !startsJSON.Match(raw) {
 			return "check this line, and " + cause[1]
 		}
@@ -101,7 +115,7 @@ func LineOf(err error, raw []byte) int {
 	return one.Mark.Line
 }
 
-// LineAt returns the line of a byte, from 1 on.
+// LineAt returns the 1-based line number of a byte offset.
 func LineAt(raw []byte, offset int) int {
 	return 1 + bytes.Count(raw[:min(offset, len(raw))], []byte("\n"))
 }
