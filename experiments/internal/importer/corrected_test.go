@@ -41,7 +41,7 @@ func TestACorrectedCallIsNotDivided(t *testing.T) {
 }
 
 func TestAClusterWhoseMemberIsCorrectedStaysApart(t *testing.T) {
-	const apart, joined = "systems.redis-master.replicas = 1\nthe members stay apart\n", "systems.redis-master.replicas = 2"
+	const apart, joined = "systems.redis-master.replicas = 1\nthe members stay separate\n", "systems.redis-master.replicas = 2"
 	wantsOfEach(t, project(`
 		web: {image: a, ports: ["80:80"], depends_on: [redis-master, redis-replica, sentinel]}
 		redis-master: {image: redis}

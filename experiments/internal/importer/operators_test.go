@@ -59,7 +59,7 @@ func TestStoresGetOnlyTheCopiesThatManifestsShow(t *testing.T) {
 		{"quorum queues", webCalling("bus") + resource("rabbitmq.com/v1beta1 RabbitmqCluster bus", "replicas: 3, rabbitmq: {additionalConfig: default_queue_type = quorum}"),
 			"bus.machines = 3; bus.settings = {x-queue-type: quorum}"},
 		{"keyspaces", plain("StatefulSet", "cassandra", ""), "bus.settings = {replication_factor: 1}"},
-		{"a Deployment", plain("Deployment", "postgres", ""), "bus.replicas = 1; nothing joins its pods"},
+		{"a Deployment", plain("Deployment", "postgres", ""), "bus.replicas = 1; no replication is configured"},
 	})
 }
 

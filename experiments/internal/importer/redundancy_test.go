@@ -11,7 +11,7 @@ func TestANamesakeInAnotherNamespaceIsAskedAbout(t *testing.T) {
 	db := podsOf{name: "db", image: "postgres"}.String()
 	api := func(host string) string { return podsOf{name: "api", env: addressOf(host)}.String() }
 	tryClusters(t, []clusterCase{
-		{"one spelling", webCalling("db.shop.svc") + db, callsDB + "it names no namespace"},
+		{"one spelling", webCalling("db.shop.svc") + db, callsDB + "its manifest sets no namespace"},
 		{"the default", webCalling("db,db.default.svc") + db, callsDB},
 		{"two callers", webCalling("api,db.shop.svc") + api("db") + db, callsDB},
 		{"one caller with two", webCalling("db,db.reports.svc") + db, "web.missing-calls = [another-db]"},

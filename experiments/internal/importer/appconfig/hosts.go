@@ -13,6 +13,7 @@ import (
 // developer's machine, and for external hosts that the deployment already mentions.
 type hosts map[string][]*workload.Workload
 
+// hostsOf collects the names and aliases of the workloads, and every host in their deployed settings.
 func hostsOf(workloads []workload.Workload) hosts {
 	known := hosts{"host.docker.internal": nil}
 	for i := range workloads {

@@ -11,13 +11,13 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// wiring finds the workloads of a project by the addresses that its containers use.
+// wiring resolves the addresses that a project's containers use to workloads.
 type wiring struct {
 	hosts map[string][]*workload.Workload // by name, in lower case
 	ports map[string][]*workload.Workload // by the port on the host
 }
 
-// findCalls sets what each workload is and whom it calls. all[i] belongs to p.Services[i].
+// findCalls identifies each workload's program and builds the call graph. all[i] belongs to p.Services[i].
 func (p *Project) findCalls(all []workload.Workload) {
 	net := wiring{map[string][]*workload.Workload{}, map[string][]*workload.Workload{}}
 	var running []*workload.Workload
@@ -35,6 +35,7 @@ func (p *Project) findCalls(all []workload.Workload) {
 	workload.Conclude(running)
 }
 
+// identify sets the workload's program, aliases and startup dependencies from its service.
 func (p *Project) identify(w *workload.Workload, s Service) {
 	c := s.signs()
 	w.Program, w.Image = workload.Identify(c), cmp.Or(s.Image, path.Join(s.Build.Context, s.Build.Dockerfile))
@@ -42,7 +43,7 @@ func (p *Project) identify(w *workload.Workload, s Service) {
 	w.Failover = c.Elects(w.Product)
 	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]})
 	w.Aliases = append(w.Aliases, s.HostNames[1:]...)
-	if p.runsToItsEnd(s) {
+	if p.runsToCompletion(s) {
 		w.Program = workload.Program{Role: workload.Job}
 	}
 	for _, d := range s.DependsOn {
@@ -53,12 +54,13 @@ func (p *Project) identify(w *workload.Workload, s Service) {
 	}
 }
 
-// runsToItsEnd tells whether another service waits until this one has exited.
-func (p *Project) runsToItsEnd(s Service) bool {
+// runsToCompletion reports whether another service waits for s to exit, which makes s a one-off job.
+func (p *Project) runsToCompletion(s Service) bool {
 	awaitsExit := func(d Dependency) bool { return d.Service == s.Name && d.Condition == "service_completed_successfully" }
 	return slices.ContainsFunc(p.Services, func(other Service) bool { return slices.ContainsFunc(other.DependsOn, awaitsExit) })
 }
 
+// signs returns the evidence from which workload.Identify recognizes the service's program.
 func (s Service) signs() workload.Container {
 	c := workload.Container{Name: s.Name, Image: s.Image, Command: slices.Concat(s.Entrypoint, s.Command), Volumes: s.Volumes, Settings: s.settings()}
 	for _, port := range s.Ports {
@@ -89,6 +91,7 @@ func (s Service) settings() (all []workload.Setting) {
 	return all
 }
 
+// add registers the host names and published ports of a service.
 func (net wiring) add(w *workload.Workload, s Service) {
 	for _, name := range append(slices.Clip(s.HostNames), "tasks."+s.Name) { // Swarm's name for all replicas
 		name = strings.ToLower(name)
@@ -100,7 +103,7 @@ func (net wiring) add(w *workload.Workload, s Service) {
 	}
 }
 
-// missLinks asks about the containers of other projects to which a service is linked.
+// missLinks records a missing call if a service links to a container that the project does not start.
 func (net wiring) missLinks(w *workload.Workload, s Service) {
 	for _, link := range s.Links {
 		if net.hosts[strings.ToLower(link.Service)] == nil {
@@ -109,9 +112,11 @@ func (net wiring) missLinks(w *workload.Workload, s Service) {
 	}
 }
 
+// resolver returns the resolver for one caller. It differs between callers, because link aliases are per
+// container.
 func (net wiring) resolver(caller Service) workload.Resolver {
 	return func(a workload.Address) ([]*workload.Workload, string) {
-		// A front end hands such an address to the browser, which then calls the published port.
+		// A front end passes an address such as localhost:8080 to the browser, which then calls the published port.
 		if onHost := a.IsLocal() || a.Host == "host.docker.internal"; onHost && a.IsOfBackend() {
 			return net.ports[a.Port], ""
 		}
@@ -124,7 +129,8 @@ func (net wiring) resolver(caller Service) workload.Resolver {
 	}
 }
 
-// router returns a part of the image of the proxy that finds a service by its labels or variables, or "".
+// router returns the reverse proxy that discovers the service by its labels or variables, such as "traefik", or
+// "".
 func (s Service) router() string {
 	for _, label := range slices.Sorted(maps.Keys(s.Labels)) {
 		switch {
@@ -140,14 +146,16 @@ func (s Service) router() string {
 	return ""
 }
 
-// route adds the call from such a proxy. If that belongs to another project, users arrive at the service itself.
+// route adds the call from a service's router to the service. If the router is in another project, the service
+// itself becomes an entry point.
 func (p *Project) route(all []workload.Workload, s Service, w *workload.Workload) {
 	router := s.router()
 	if router == "" {
 		return
 	}
 	for i, proxy := range p.Services {
-		if proxy.Name == router || all[i].Role == workload.Proxy && strings.Contains(proxy.Image, router) {
+		runsRouter := all[i].Role == workload.Proxy && strings.Contains(proxy.Image, router)
+		if proxy.Name == router || runsRouter {
 			all[i].Call(w)
 			return
 		}

@@ -15,7 +15,7 @@ import (
 
 var (
 	topKeys = strings.Fields("version name include services jobs networks volumes configs secrets models")
-	// legacyKeys are those of a service in the first format, which has its services at the top.
+	// legacyKeys are the service keys of Compose file format 1, which has its services at the top level.
 	legacyKeys = strings.Fields(`build cap_add cap_drop command container_name cpu_quota cpu_shares cpuset devices dns dns_search
 		dockerfile domainname entrypoint env_file environment expose extends external_links extra_hosts hostname image ipc labels
 		links log_driver log_opt mem_limit memswap_limit net pid ports privileged read_only restart security_opt shm_size
@@ -27,8 +27,8 @@ var (
 	imageLine    = regexp.MustCompile(`(?m)^[ \t\x{a0}]+(image|build):`)
 )
 
-// Is tells whether a text is a Compose file, or an override of one. It also holds for one that is no valid
-// YAML, so that Load can name the line.
+// Is reports whether a text is a Compose file or an override file. It also accepts invalid YAML that looks like
+// one, so that Load can report the line of the error.
 func Is(text []byte) bool {
 	mentions := func(word string) bool { return bytes.Contains(text, []byte(word)) }
 	if !slices.ContainsFunc([]string{"services", "include", "image:", "build:"}, mentions) {
@@ -48,9 +48,10 @@ func Is(text []byte) bool {
 	return false
 }
 
+// resembles recognizes a Compose file without parsing it.
 func resembles(text []byte) bool { return servicesLine.Match(text) && imageLine.Match(text) }
 
-// entries yields those of a mapping without extensions, and nothing for another node.
+// entries yields the entries of a mapping, skipping "x-" extension keys. It yields nothing for other nodes.
 func entries(n *yaml.Node) iter.Seq2[string, *yaml.Node] {
 	return func(yield func(string, *yaml.Node) bool) {
 		for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
@@ -61,7 +62,8 @@ func entries(n *yaml.Node) iter.Seq2[string, *yaml.Node] {
 	}
 }
 
-// isCurrent is strict about the keys at the top, because pipelines and charts have services with images too.
+// isCurrent recognizes the current Compose format. It rejects unknown top-level keys, because CI pipelines and
+// Helm values also have services with images.
 func isCurrent(top *yaml.Node) (found bool) {
 	for key, value := range entries(top) {
 		switch {
@@ -89,7 +91,8 @@ func isInclude(n *yaml.Node) bool {
 	return maps.Collect(entries(n))["path"] != nil || strings.HasSuffix(n.Value, ".yaml") || strings.HasSuffix(n.Value, ".yml")
 }
 
-// isLegacy asks for links or ports, because little else tells this format from the values of a chart.
+// isLegacy recognizes Compose file format 1. It requires links or ports, because little else distinguishes that
+// format from a chart's values.
 func isLegacy(top *yaml.Node) (connected bool) {
 	for name, service := range entries(top) {
 		runs := false
@@ -97,8 +100,11 @@ func isLegacy(top *yaml.Node) (connected bool) {
 			if !slices.Contains(legacyKeys, key) {
 				return false
 			}
-			runs = runs || key == "extends" || key == "<<" || (key == "image" || key == "build") && value.Kind == yaml.ScalarNode
-			connected = connected || (key == "links" || key == "ports") && value.Kind == yaml.SequenceNode
+			inherits := key == "extends" || key == "<<"
+			namesImage := (key == "image" || key == "build") && value.Kind == yaml.ScalarNode
+			connects := (key == "links" || key == "ports") && value.Kind == yaml.SequenceNode
+			runs = runs || inherits || namesImage
+			connected = connected || connects
 		}
 		if !runs || name == "services" {
 			return false

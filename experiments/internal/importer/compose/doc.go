@@ -1,4 +1,4 @@
-// Package compose reads the files of Docker Compose, and makes workloads of their services.
+// Package compose reads Docker Compose files and turns their services into workloads.
 //
 //	each file ──interpolate──▶ long forms ──include, extends──▶ merge ──profiles──▶ Project ──▶ workloads
 //
@@ -6,18 +6,18 @@
 //
 // Its loader adds 1.0 MB to a gzipped js/wasm program that already reads YAML and JSON (v2.16.2), which
 // would break the lab's limit of 9 MB. It also opens the files of include and env_file through package os,
-// so it can neither be kept within the given paths nor read what was dropped on a page. The tests hold this
-// reader against it, on written and on generated projects.
+// so it can neither be confined to the given paths nor read files dropped into a browser. The tests compare
+// this reader with it, on fixed and on generated projects.
 //
 // A repository lacks some of what a running host has, so these differences are intended:
 //
 //   - The environment of the process is not read. An unset variable without a default is [workload.Unknown], not
 //     empty, and ${NAME:?} is a note. PWD is the project's directory.
-//   - If no profile is chosen, that of production is active, or else one without which no application would run.
-//   - .env.production, or else an example, stands in for an absent file. Invalid lines of either are skipped.
+//   - If no profile is chosen, the production profile is active, or else one that the application needs to run.
+//   - A missing env file is replaced by .env.production or by an example file. Invalid lines are skipped.
 //   - An env_file, include or extends that cannot be read becomes a missing call.
 //   - Keys that the import does not use are not checked. Numbers stay as they are written.
-//   - The first format, without the key services, is read too.
+//   - File format 1, which has no services key, is read too.
 //
 // # Hosts and restarts
 //

@@ -17,7 +17,8 @@ var (
 	escapes    = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\$`, "$$", `\n`, "\n", `\r`, "\r", `\t`, "\t")
 )
 
-// examplesOf returns the usual names of a file that people copy to make an environment file, those of production first.
+// examplesOf returns the usual names of templates for an env file, such as .env.example. Production files come
+// first.
 func examplesOf(file string) (all []string) {
 	dir, name := path.Split(file)
 	stem, hasSuffix := strings.CutSuffix(name, ".env")
@@ -35,13 +36,13 @@ func examplesOf(file string) (all []string) {
 
 // envOptions say how the values of an environment file are interpolated.
 type envOptions struct {
-	outer   variables         // beat the file's own
-	earlier map[string]string // those of the files before it, which its own beat
-	raw     bool              // quotes and dollar signs mean nothing
+	outer   variables         // take precedence over the file's own variables
+	earlier map[string]string // from earlier env files; the file's own variables take precedence
+	raw     bool              // quotes and dollar signs are literal
 }
 
-// envFile returns the variables of a file, or else those of an example of it. It is whole if the file itself
-// was read and understood.
+// envFile returns the variables of an env file, or of its template if the file is missing. whole is true only if
+// the file itself was read and every line was valid.
 func (l *loader) envFile(file string, o envOptions) (values map[string]string, whole bool) {
 	if f, found := l.read(file); found {
 		return l.dotenv(f, o)
@@ -57,29 +58,32 @@ func (l *loader) envFile(file string, o envOptions) (values map[string]string, w
 	return nil, false
 }
 
-// dotenv skips a line that Compose would refuse, because examples are often not valid as they stand.
+// dotenv parses an env file. Unlike Compose it skips invalid lines, because templates often contain some. whole is
+// false if any line was skipped.
 func (l *loader) dotenv(f File, o envOptions) (values map[string]string, whole bool) {
 	p := envParser{loader: l, at: position{f.Path, 1}, values: map[string]string{}, raw: o.raw}
 	if !l.spend(p.at, len(f.Text)) {
 		return nil, false
 	}
-	p.rest, p.vars = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff")), o.outer.then(p.values).then(o.earlier)
+	p.rest = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff"))
+	p.vars = o.outer.then(p.values).then(o.earlier)
 	whole = true
 	for p.skipSpace(); p.rest != "" && l.spend(p.at, nodeBytes); p.skipSpace() {
 		if at := p.at; !p.statement() && whole {
-			l.note("%v is no valid NAME=value. Such lines are left out.", at)
+			l.note("%v is not a valid NAME=value line. Such lines are ignored.", at)
 			whole = false
 		}
 	}
 	return p.values, whole
 }
 
+// envParser holds the state of parsing one env file.
 type envParser struct {
 	loader *loader
-	rest   string
+	rest   string // the unparsed input
 	at     position
-	values map[string]string
-	vars   variables
+	values map[string]string // the assignments so far
+	vars   variables         // for interpolation; includes values
 	raw    bool
 }
 
@@ -106,7 +110,7 @@ func (p *envParser) statement() (valid bool) {
 	}
 	p.take(len(m[0]))
 	name, hasValue := m[1], m[2] != ""
-	value, valid := p.vars.passed(name), true
+	value, valid := p.vars.valueOrUnknown(name), true
 	if hasValue {
 		value, valid = p.value()
 	}
@@ -116,6 +120,7 @@ func (p *envParser) statement() (valid bool) {
 	return valid
 }
 
+// value reads the right-hand side of an assignment. Variables are interpolated unless it is raw or single-quoted.
 func (p *envParser) value() (value string, valid bool) {
 	switch {
 	case p.raw:

@@ -13,14 +13,16 @@ type source struct {
 	others   map[string]*source // the files that extends has named, by path
 }
 
-// extend merges a service with its base, and returns it. It keeps the key extends only if a base could not be read.
+// extend merges the named service over the service that it extends, in place, and returns it. The extends key is
+// removed, or set to unreadBase if the base could not be read.
 func (l *loader) extend(from *source, name string) *node {
 	service := from.services.get(name)
 	if service == nil {
 		return from.earlier.get(name)
 	}
 	ref := service.get("extends")
-	if ref == nil || ref == unreadBase || !l.enter(ref.at, ref.at.file+"#"+name) {
+	needsMerge := ref != nil && ref != unreadBase
+	if !needsMerge || !l.enter(ref.at, ref.at.file+"#"+name) {
 		return service
 	}
 	defer l.leave()
@@ -42,7 +44,8 @@ func (l *loader) extend(from *source, name string) *node {
 // unreadBase is the value of extends in a service whose base could not be read.
 var unreadBase = &node{kind: scalar}
 
-// home returns the file of a base, or nil if that cannot be read. Its paths are relative to its own directory.
+// home returns the file that defines a base service, or nil if it cannot be read. Paths in that file are relative
+// to its own directory.
 func (l *loader) home(from *source, file *node) *source {
 	if file == nil {
 		return from

@@ -11,8 +11,9 @@ import (
 )
 
 const (
+	// mountedBytesMax is a heuristic: a larger mounted file is probably data rather than configuration.
 	mountedBytesMax = 128 << 10
-	// mountedFilesMax is the most files of a directory of configuration. One with more holds code or data.
+	// mountedFilesMax is a heuristic: a mounted directory with more matching files probably holds code or data.
 	mountedFilesMax = 32
 )
 
@@ -20,10 +21,11 @@ var (
 	// configuration matches the files of a mounted directory that are read.
 	configuration = regexp.MustCompile(`(?i)(\.(conf|cfg|cnf|config|ini|properties|toml|ya?ml|json|xml|hcl|vcl|template|tmpl)|Caddyfile|/sites-\w+/[^/]+)$`)
 	secretName    = regexp.MustCompile(`(?i)secret|passw|credential|\.(key|pem|crt|sock)$|id_(rsa|ecdsa|ed25519)`)
-	// sourceRoot matches a file that shows its directory to be a program or the project itself.
+	// sourceRoot matches files that mark a directory as source code, or as the Compose project itself.
 	sourceRoot = regexp.MustCompile(`(^|/)((docker-)?compose[^/]*\.ya?ml|package\.json|composer\.json|pyproject\.toml|pom\.xml|Cargo\.toml)$`)
 )
 
+// pathOf returns the path of an env_file or include entry, in either the long or the short syntax.
 func pathOf(entry *node) *node { return cmp.Or(entry.get("path"), entry) }
 
 // envFiles returns the entries of env_file. A file that is named again keeps its first place.
@@ -40,7 +42,8 @@ func (l *loader) envFiles(service *node) (entries []*node) {
 	return entries
 }
 
-// environment lets later files beat earlier ones, and the key environment beat all.
+// environment sets a service's variables. Later env files override earlier ones, and the environment key overrides
+// all.
 func (l *loader) environment(s *Service, n *node) {
 	s.Environment = map[string]string{}
 	own := l.pairs(n.get("environment"))
@@ -56,6 +59,7 @@ func (l *loader) environment(s *Service, n *node) {
 	maps.Copy(s.Environment, own)
 }
 
+// secretFiles returns the paths of the project's secrets, so that they are not read even if they are also mounted.
 func (l *loader) secretFiles(model *node) map[string]bool {
 	files := map[string]bool{}
 	for _, name := range model.get("secrets").keys() {
@@ -64,7 +68,8 @@ func (l *loader) secretFiles(model *node) map[string]bool {
 	return files
 }
 
-// mounted returns the texts that a container finds in its bind mounts and configs, and whether some configuration is unknown.
+// mounted returns the configuration files that a container gets from bind mounts and configs, except secrets.
+// unread is true if some configuration could not be read, and so may hide addresses.
 func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all []File, unread bool) {
 	sources := map[string]string{} // by target
 	for _, target := range l.keys(service.get("volumes")) {
@@ -78,11 +83,12 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 		if content := []byte(l.text(config.get("content"))); isSmallText(content) {
 			all = append(all, File{target, content})
 		} else if sources[target] == "" && !secretName.MatchString(target) {
-			unread = true // Swarm or the environment has it
+			unread = true // the config is external, or comes from the environment
 		}
 	}
 	for target, source := range sources {
-		if source == "" || secrets[source] || secretName.MatchString(target) || secretName.MatchString(path.Base(source)) {
+		isSecret := secrets[source] || secretName.MatchString(target) || secretName.MatchString(path.Base(source))
+		if source == "" || isSecret {
 			continue
 		}
 		f, found := l.read(source)
@@ -91,7 +97,7 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 			unread = unread || isConfiguration(target) || isUnreadDirectory
 		}
 		if len(f.Text) > mountedBytesMax {
-			l.files[source] = nil // a dump of a database is not worth keeping
+			l.files[source] = nil // evict a large file, such as a database dump, from the cache
 		} else if isSmallText(f.Text) && l.spend(service.at, len(f.Text)) {
 			all = append(all, File{target, f.Text})
 		}
@@ -102,16 +108,17 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 
 var configurationDirectory = regexp.MustCompile(`/(conf|config|conf\.d|sites-enabled|etc/(nginx|haproxy|caddy))/?$`)
 
-// isConfiguration tells whether a path in a container is that of a file which may hold addresses.
+// isConfiguration reports whether a path in a container looks like a configuration file, which may hold addresses.
 func isConfiguration(target string) bool {
 	isOther := sourceRoot.MatchString(target) || slices.Contains([]string{".config", "resolv.conf", "package-lock.json"}, path.Base(target))
 	return path.Ext(target) == ".env" || configuration.MatchString(target) && !isOther
 }
 
-// bound returns the files of a bind mount that may be configuration, by their paths in the container.
+// bound maps container paths to host paths, for a bind mount itself and for the configuration files below it.
 func (l *loader) bound(source, target string) map[string]string {
 	files, seen := l.listings[source]
-	if !seen && l.options.List != nil && !elsewhere.MatchString(source) {
+	canList := l.options.List != nil && !elsewhere.MatchString(source)
+	if !seen && canList {
 		files = configurationAmong(l.options.List(source))
 		l.listings[source] = files
 	}
@@ -122,6 +129,8 @@ func (l *loader) bound(source, target string) map[string]string {
 	return sources
 }
 
+// configurationAmong returns the configuration files of a mounted directory, or nil if it seems to hold code or
+// data.
 func configurationAmong(files []string) (found []string) {
 	for _, file := range files {
 		if configuration.MatchString(file) {

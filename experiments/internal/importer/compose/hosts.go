@@ -8,10 +8,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// replicasMax is the most that a workload gets.
+// replicasMax is the largest number of machines that an imported service gets.
 const replicasMax = 1000
 
-// isSwarm tells whether the files place a service, which docker compose up would ignore.
+// isSwarm reports whether any service has placement rules, which only Docker Swarm applies.
 func (p *Project) isSwarm() bool {
 	return slices.ContainsFunc(p.Services, func(s Service) bool {
 		return s.Placement.Global || s.Placement.Spread || s.Placement.PerNodeMax > 0 || s.Placement.Constraints != nil
@@ -33,10 +33,12 @@ func (s Service) nodesNeeded() int64 {
 type hosts struct {
 	pool        *workload.Pool
 	constraints map[string]bool
-	equals      map[string]string // what the constraints with == ask for, by attribute
+	equals      map[string]string // the value that each == constraint requires, by node attribute
 }
 
-// takes errs towards sharing a single host. Several must be known to meet each constraint.
+// takes reports whether a service is placed on these hosts. It errs towards less redundancy: a single host is
+// shared unless a constraint rules it out, but a group of hosts is used only if it is known to meet every
+// constraint.
 func (h *hosts) takes(s Service) bool {
 	if h.pool.Machines > 1 {
 		return !slices.ContainsFunc(s.Placement.Constraints, func(c string) bool { return !h.constraints[c] || !isKnown(c) })
@@ -44,6 +46,7 @@ func (h *hosts) takes(s Service) bool {
 	return !slices.ContainsFunc(s.Placement.Constraints, h.contradicts)
 }
 
+// contradicts reports whether a constraint conflicts with the constraints of the services already on these hosts.
 func (h *hosts) contradicts(constraint string) bool {
 	if !isKnown(constraint) {
 		return false
@@ -64,7 +67,8 @@ func (h *hosts) add(s Service) {
 	}
 }
 
-// pools returns the hosts of each service by its name. There are only as many as the placements call for.
+// pools assigns each service, by name, to a pool of hosts. It creates a pool only when no existing pool fits, and
+// starts with the services that need the most nodes.
 func (p *Project) pools() map[string]*workload.Pool {
 	widestFirst := slices.Clone(p.Services)
 	slices.SortStableFunc(widestFirst, func(a, b Service) int { return cmp.Compare(b.nodesNeeded(), a.nodesNeeded()) })
@@ -77,7 +81,8 @@ func (p *Project) pools() map[string]*workload.Pool {
 			if p.isSwarm() {
 				pool.Guess = "the fewest nodes that the placement allows"
 			}
-			i, all = len(all), append(all, &hosts{pool, map[string]bool{}, map[string]string{}})
+			i = len(all)
+			all = append(all, &hosts{pool, map[string]bool{}, map[string]string{}})
 		}
 		all[i].add(s)
 		pools[s.Name] = all[i].pool
@@ -88,7 +93,7 @@ func (p *Project) pools() map[string]*workload.Pool {
 	return pools
 }
 
-// machinesOn returns how many replicas run on a pool, and why that is a guess.
+// machinesOn returns the number of replicas that run on a pool, and the reason if that number is a guess.
 func (s Service) machinesOn(pool *workload.Pool) (machines int64, guess string) {
 	switch {
 	case s.Placement.Global:
@@ -96,7 +101,7 @@ func (s Service) machinesOn(pool *workload.Pool) (machines int64, guess string) 
 	case s.unknownReplicas:
 		return 1, "the number of replicas is an unset variable"
 	case s.Replicas > replicasMax:
-		return replicasMax, "nines takes no more replicas"
+		return replicasMax, "the most replicas that an import allows"
 	case s.Placement.PerNodeMax > 0 && pool.Machines == 1:
 		return min(s.Replicas, s.Placement.PerNodeMax), ""
 	}

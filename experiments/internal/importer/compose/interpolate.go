@@ -9,7 +9,7 @@ import (
 	"nines/experiments/internal/importer/yamltree"
 )
 
-// variables are sets of values, of which the first that has a name counts.
+// variables is a chain of scopes in order of precedence: the first scope that defines a name wins.
 type variables []map[string]string
 
 func (v variables) lookUp(name string) (value string, set bool) {
@@ -21,14 +21,15 @@ func (v variables) lookUp(name string) (value string, set bool) {
 	return value, set
 }
 
-// passed returns the value of a variable that is named without one.
-func (v variables) passed(name string) string {
+// valueOrUnknown returns the value of a variable, or workload.Unknown if it is unset.
+func (v variables) valueOrUnknown(name string) string {
 	if value, set := v.lookUp(name); set {
 		return value
 	}
 	return workload.Unknown
 }
 
+// then returns v with a further scope of lower precedence. It does not modify v.
 func (v variables) then(values map[string]string) variables { return append(slices.Clip(v), values) }
 
 var (
@@ -51,6 +52,7 @@ func (l *loader) interpolate(at position, text string, vars variables) (result s
 	return result, !e.invalid
 }
 
+// expand interpolates a text. depth is the number of enclosing ${...} expressions.
 func (e *expansion) expand(text string, depth int) string {
 	var out strings.Builder
 	for e.loader.err == nil && !e.invalid {
@@ -70,20 +72,22 @@ func (e *expansion) expand(text string, depth int) string {
 // variable reads what follows a dollar sign.
 func (e *expansion) variable(text string, depth int) (value, rest string) {
 	if name := variableName.FindString(text); name != "" {
-		return e.vars.passed(name), text[len(name):]
+		return e.vars.valueOrUnknown(name), text[len(name):]
 	}
 	if !strings.HasPrefix(text, "{") {
 		return "$", strings.TrimPrefix(text, "$")
 	}
 	end := closingBrace(text)
-	if end < 0 || depth > yamltree.DepthMax || !e.loader.spend(e.at, end) {
+	isMalformed := end < 0 || depth > yamltree.DepthMax
+	if isMalformed || !e.loader.spend(e.at, end) {
 		e.invalid = true
 		return "", ""
 	}
 	return e.braced(text[1:end], depth), text[end+1:]
 }
 
-// closingBrace finds the partner of the brace that a text begins with, or else the last closing one.
+// closingBrace returns the index of the brace that matches text[0]. If the braces are unbalanced it returns the
+// last closing brace, or -1.
 func closingBrace(text string) int {
 	open, last := 0, -1
 	for i, c := range text {
@@ -100,6 +104,8 @@ func closingBrace(text string) int {
 	return last
 }
 
+// braced evaluates the inside of ${...}: NAME, NAME-default, NAME+replacement or NAME?error. With a colon before
+// the operator, an empty variable counts as unset.
 func (e *expansion) braced(text string, depth int) string {
 	name := variableName.FindString(text)
 	op := operator.FindString(text[len(name):])
@@ -110,7 +116,7 @@ func (e *expansion) braced(text string, depth int) string {
 		set = false
 	}
 	switch {
-	case name == "" || op == "" && argument != "":
+	case name == "", op == "" && argument != "":
 		e.invalid = true
 	case op == "-" && !set, op == "+" && set:
 		return e.expand(argument, depth+1)

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// startGuess stands for the time until a new process listens, which no file tells.
+	// startGuess is the assumed time until a new process accepts requests. Compose files do not give it.
 	startGuess = time.Second
 
 	// Defaults of Swarm and of Docker.
@@ -37,11 +37,11 @@ func mapKey(key string, entries ...document.Entry) document.Entry {
 	return document.NewEntry(key, document.NewMap(entries...))
 }
 
-// setKeys needs to know whether the workload is a product.
+// setKeys writes the workload's supervisor, cores and check keys. w.Product must already be set.
 func (s Service) setKeys(w *workload.Workload, swarm bool) {
 	if s.restarts(swarm) {
 		w.Keys = append(w.Keys, mapKey("supervisor", s.supervisor(swarm)...))
-		w.Guesses["supervisor.start"] = "no file tells how long it takes to start"
+		w.Guesses["supervisor.start"] = "the files do not give the startup time"
 	}
 	if w.Product != "" {
 		return
@@ -51,11 +51,12 @@ func (s Service) setKeys(w *workload.Workload, swarm bool) {
 	}
 	if w.Pool.Machines > 1 && w.Machines > 1 {
 		w.Keys = append(w.Keys, mapKey("check", timeKey("interval", swarmHeartbeat), textKey("probe", "tcp")))
-		w.Guesses["check"] = "stands for Swarm's heartbeats of nodes"
+		w.Guesses["check"] = "models Swarm's node heartbeats"
 	}
 }
 
-// restarts tells whether a container that has died comes back. In Swarm only restart_policy can prevent that.
+// restarts reports whether a crashed container is restarted. Swarm does so unless deploy.restart_policy forbids
+// it.
 func (s Service) restarts(swarm bool) bool {
 	if swarm {
 		return s.Restart.Policy != "no" || !s.Restart.InDeploy
@@ -63,10 +64,12 @@ func (s Service) restarts(swarm bool) bool {
 	return s.Restart.Policy != "no" && s.Restart.Policy != ""
 }
 
+// supervisor translates the restart policy, and under Swarm the health check, into the keys of supervisor.
 func (s Service) supervisor(swarm bool) []document.Entry {
-	keys, r := []document.Entry{timeKey("start", startGuess)}, s.Restart
+	r := s.Restart
+	keys := []document.Entry{timeKey("start", startGuess)}
 	if h := s.Healthcheck; swarm && h != nil {
-		keys = []document.Entry{timeKey("start", max(startGuess, h.firstCheck())), timeKey("hung-after", h.verdict()+stopGrace)}
+		keys = []document.Entry{timeKey("start", max(startGuess, h.firstCheck())), timeKey("hung-after", h.timeToUnhealthy()+stopGrace)}
 	}
 	if swarm || r.Delay != nil { // a delay is meant for Swarm, which does not back off
 		delay := *cmp.Or(r.Delay, new(swarmDelay))
@@ -81,7 +84,7 @@ func (s Service) supervisor(swarm bool) []document.Entry {
 	return keys
 }
 
-// firstCheck returns when a new container can be healthy. Swarm sends it nothing before.
+// firstCheck returns the time until a new container's first health check. Swarm sends it no traffic before then.
 func (h *Healthcheck) firstCheck() time.Duration {
 	if h.StartPeriod > 0 {
 		return startInterval
@@ -89,8 +92,9 @@ func (h *Healthcheck) firstCheck() time.Duration {
 	return h.Interval
 }
 
-// verdict returns the longest time until a frozen container is unhealthy. An interval counts from the end of a check.
-func (h *Healthcheck) verdict() time.Duration {
+// timeToUnhealthy returns the longest time until a hung container is marked unhealthy. Docker starts each interval
+// when the previous check ends. The terms are capped at about a day to prevent overflow.
+func (h *Healthcheck) timeToUnhealthy() time.Duration {
 	round := min(h.Interval, day) + min(h.Timeout, day)
 	return min(time.Duration(h.Retries), day/round+1) * round
 }

@@ -15,18 +15,20 @@ import (
 const (
 	// workMax bounds the bytes that a project expands to, with its variables, aliases, includes and extends.
 	workMax = 16 * yamltree.BytesMax
-	// servicesMax includes those that do not run. The importer has a lower limit for the others.
+	// servicesMax limits the services of a project, including inactive ones. The importer has a lower limit for active
+	// ones.
 	servicesMax = 5000
 )
 
-// loader reads one project. It keeps the first error, and does little after that.
+// loader reads one project. Errors are sticky: after the first one is stored in err, most methods return zero
+// values, so callers need not check every step.
 type loader struct {
 	options  Options
 	project  Project
 	err      error
-	legacy   bool // a file has its services at the top, and so have those that override it or that it extends
-	work     int
-	files    map[string]*File    // nil for one that cannot be read
+	legacy   bool                // a file uses format 1, so its overrides and bases are read that way too
+	work     int                 // bytes charged against workMax; see spend
+	files    map[string]*File    // cache of read; nil for a file that cannot be read
 	listings map[string][]string // the files of configuration in each mounted directory
 	scopes   map[*node]variables // for the path of each env_file, the variables of the project that names it
 	required map[string]bool     // the variables that must be set, and are not
@@ -53,9 +55,9 @@ func Load(files []File, o Options) (*Project, error) {
 		return nil, l.err
 	}
 	if len(l.required) > 0 {
-		l.note("Compose demands a value for %s. The files give none, so it counts as unknown.", listed(slices.Collect(maps.Keys(l.required))))
+		l.note("Compose requires a value for %s. The files give none, so the value is treated as unknown.", listed(slices.Collect(maps.Keys(l.required))))
 	}
-	project := l.project // a copy, which lets the trees go
+	project := l.project // a copy, so that the loader and its trees can be garbage collected
 	return &project, nil
 }
 
@@ -69,18 +71,20 @@ func (l *loader) note(format string, args ...any) {
 	l.project.notes = append(l.project.notes, fmt.Sprintf(format, args...))
 }
 
-// spend counts work, and tells whether to go on.
+// spend charges bytes against workMax, and reports whether loading may continue. The limit stops a small file from
+// expanding exponentially through aliases, variables or includes.
 func (l *loader) spend(at position, bytes int) bool {
 	if l.work += bytes; l.work > workMax {
-		l.fail(at, "the project becomes too large with its variables, aliases, includes and extends written out")
+		l.fail(at, "the project becomes too large when its variables, aliases, includes and extends are expanded")
 	}
 	return l.err == nil
 }
 
-// enter begins to follow a reference, unless that leads in a circle. If it does so, leave must follow.
+// enter starts following an include or extends, and fails on a cycle or on excessive depth. If it returns true,
+// the caller must call leave.
 func (l *loader) enter(at position, target string) bool {
 	if slices.Contains(l.open, target) {
-		l.fail(at, "this include or extends leads in a circle")
+		l.fail(at, "this include or extends forms a cycle")
 	} else if len(l.open) >= yamltree.DepthMax {
 		l.fail(at, "includes and extends are nested more than %d levels deep", yamltree.DepthMax)
 	}
@@ -92,7 +96,7 @@ func (l *loader) enter(at position, target string) bool {
 
 func (l *loader) leave() { l.open = l.open[:len(l.open)-1] }
 
-// elsewhere matches a URL, and a path in a home directory or below an unknown one.
+// elsewhere matches locations that are never read: URLs, and paths that start with ~ or an unknown variable.
 var elsewhere = regexp.MustCompile(`^([~$]|git@|\w\w+://)`)
 
 var absolute = regexp.MustCompile(`^([A-Za-z]:)?/`)
@@ -105,9 +109,11 @@ func (in scope) resolve(file string) string {
 	return path.Join(in.dir, file)
 }
 
+// read returns a referenced file, and whether it could be read. Both successes and failures are cached.
 func (l *loader) read(file string) (File, bool) {
 	f, tried := l.files[file]
-	if !tried && l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file) {
+	mayRead := l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file)
+	if !tried && mayRead {
 		if text, err := l.options.Read(file); err == nil {
 			f = &File{file, text}
 		}
@@ -120,7 +126,7 @@ func (l *loader) read(file string) (File, bool) {
 	return *f, true
 }
 
-// model merges files, each with what it includes and extends.
+// model merges files in order into one tree, after resolving the include and extends keys of each.
 func (l *loader) model(files []File, in scope) (merged *node) {
 	for _, f := range files {
 		for _, root := range l.documents(f, in) {

@@ -38,7 +38,7 @@ func TestUnknownValues(t *testing.T) {
 	wantPrinted(t, p.Services[0].Environment, "map[HOST:$ KEY:$ URL:db://$/x]")
 	wantPrinted(t, p.Services[0].Ports, "[{0 80}]")
 	wantPrinted(t, p.Services[0].Replicas, "1")
-	wantNote(t, p, "demands a value for KEY.")
+	wantNote(t, p, `requires a value for "KEY".`)
 }
 
 func TestEnvFiles(t *testing.T) {
@@ -51,17 +51,17 @@ func TestEnvFiles(t *testing.T) {
 	wantPrinted(t, p.Services[0].Environment, "map[A:a B:own C:c D:d]")
 	wantPrinted(t, p.Services[0].UnreadEnvFiles, "[.env $A.env b.env]")
 	wantNote(t, p, "taken from example.env")
-	wantNote(t, p, "b.env:2 is no valid")
+	wantNote(t, p, "b.env:2 is not a valid")
 }
 
 func TestProfilesOfOptions(t *testing.T) {
 	f := folder{".env": "COMPOSE_PROFILES=p", "compose.yaml": "services: {a: {image: x, profiles: [p]}, b: {image: x, profiles: [q]}, c: {image: x, scale: 0}}"}
-	wantNote(t, f.load(t), ": b. With --profile, choose from q.")
-	wantNote(t, f.load(t, "q"), ": a. With --profile")
-	wantNote(t, f.load(t), "0 replicas: c.")
+	wantNote(t, f.load(t), `: "b". With --profile, choose from "q".`)
+	wantNote(t, f.load(t, "q"), `: "a". With --profile`)
+	wantNote(t, f.load(t), `0 replicas: "c".`)
 	wantPrinted(t, len(f.load(t, "*").Services), "2")
 	_, err := f.loadAt(".", "r")
-	wantPrinted(t, err, `no service has the profile "r": the Compose files have p, q`)
+	wantPrinted(t, err, `no service has the profile "r": the Compose files have "p", "q"`)
 }
 
 func TestLegacyFormat(t *testing.T) {
@@ -105,24 +105,24 @@ func wantError(t *testing.T, f folder, pattern string) {
 func TestErrorsNameTheLineAndNoValue(t *testing.T) {
 	for line, want := range map[string]string{
 		"command: *hunter2":                         "not valid YAML",
-		"command: ${hunter2":                        "no valid variable",
+		"command: ${hunter2":                        "not a valid variable",
 		"command: {{ hunter2 }}":                    "template",
 		"image: hunter2":                            "twice",
 		"scale: hunter2":                            "whole number",
 		"scale: -1":                                 "whole number",
 		"cpus: NaN":                                 "a number",
-		"restart: hunter2":                          "no restart policy",
+		"restart: hunter2":                          "not a restart policy",
 		"environment: hunter2":                      "keys with values",
 		"environment: [A: hunter2]":                 "a single value",
 		"healthcheck: {timeout: hunter2}":           "duration",
 		"extends: hunter2":                          "does not exist",
-		"extends: a":                                "circle",
-		"extends: {file: compose.yaml, service: a}": "circle",
+		"extends: a":                                "cycle",
+		"extends: {file: compose.yaml, service: a}": "cycle",
 	} {
 		wantError(t, folder{"compose.yaml": "services:\n  a:\n    image: x\n    " + line}, "^compose.yaml:4: .*"+want)
 	}
 	wantError(t, folder{"compose.yaml": "services: {a: {ports: [80]}}"}, "neither an image")
-	wantError(t, folder{"compose.yaml": "include: [b.yaml]", "b.yaml": "include: [compose.yaml]"}, "circle")
+	wantError(t, folder{"compose.yaml": "include: [b.yaml]", "b.yaml": "include: [compose.yaml]"}, "cycle")
 }
 
 func TestLimits(t *testing.T) {
@@ -130,7 +130,7 @@ func TestLimits(t *testing.T) {
 	for text, want := range map[string]string{
 		strings.Repeat(" ", yamltree.BytesMax+1):                        "16 MiB",
 		"x: " + strings.Repeat("[", 300) + strings.Repeat("]", 300):     "nested",
-		"x: " + strings.Repeat("${A:-", 300) + strings.Repeat("}", 300): "no valid variable",
+		"x: " + strings.Repeat("${A:-", 300) + strings.Repeat("}", 300): "not a valid variable",
 		"x0: &a0 x\n" + chain(40, "x%[1]d: &a%[1]d [*a%[2]d, *a%[2]d]"): "aliases",
 		"services:\n" + chain(300, " s%[2]d: {extends: s%[1]d}"):        "nested",
 		"services:\n" + chain(servicesMax+1, " s%d: {image: i%d}"):      "5001 services",

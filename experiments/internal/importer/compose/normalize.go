@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// normalize gives each value of a document its long form and resolves its paths, so that one rule merges all.
+// normalize converts a document to Compose's long syntax and resolves its relative paths, so that merge needs no
+// special cases.
 func (l *loader) normalize(root *node, in scope) {
 	for _, name := range l.keys(root.get("services")) {
 		if service := root.get("services", name); l.expect(service, mapping) {
@@ -30,6 +31,7 @@ func (l *loader) normalizeService(s *node, in scope) {
 	l.index(s.get("depends_on"), l.dependency)
 	l.index(s.get("volumes"), func(item *node) (string, *node) { return l.volume(item, in) })
 	l.index(s.get("configs"), l.config)
+	// An override file replaces these values instead of appending to them.
 	for _, whole := range []*node{s.fields["command"], s.fields["entrypoint"], s.get("healthcheck", "test")} {
 		if whole.is(null) {
 			whole.kind = removed
@@ -44,11 +46,13 @@ func (l *loader) normalizeService(s *node, in scope) {
 	l.normalizeEnvironment(s, in)
 }
 
+// normalizeEnvironment fills in variables that are listed without a value, and turns env_file into a list of
+// resolved paths.
 func (l *loader) normalizeEnvironment(s *node, in scope) {
 	env := s.get("environment")
 	for _, name := range l.keys(env) {
 		if env.get(name) == nil {
-			env.fields[name] = env.newText(in.vars.passed(name))
+			env.fields[name] = env.newText(in.vars.valueOrUnknown(name))
 		}
 	}
 	if one := s.get("env_file"); one.is(scalar) {
@@ -67,7 +71,7 @@ func (l *loader) resolve(file *node, in scope) {
 	}
 }
 
-// index turns a list into a mapping. Of items with one key, the last counts.
+// index converts a list to a mapping in place, using entry for each item. If keys repeat, the last item wins.
 func (l *loader) index(n *node, entry func(item *node) (key string, value *node)) {
 	if !n.is(list) {
 		return

@@ -16,15 +16,15 @@ import (
 // AllProfiles is the name that starts every service.
 const AllProfiles = "*"
 
-// ErrNoProfile tells that the options name a profile which the project lacks.
+// ErrNoProfile means that the options name a profile which the project lacks.
 var ErrNoProfile = errors.New("no service has the profile")
 
-// services decodes those of a model, and reads the files of those that run.
+// services decodes the services of the merged model, keeps the active ones, and reads their env files and mounts.
 func (l *loader) services(model *node, envProfiles string) {
 	defined := model.get("services")
 	names := defined.keys()
 	if len(names) > servicesMax {
-		l.fail(defined.at, "the project has %d services, far more than an import takes", len(names))
+		l.fail(defined.at, "the project has %d services, far more than an import supports", len(names))
 		return
 	}
 	var all []Service
@@ -36,15 +36,17 @@ func (l *loader) services(model *node, envProfiles string) {
 	for i := range l.project.Services {
 		s := &l.project.Services[i]
 		n := defined.fields[s.Name]
-		if cmp.Or(n.get("image"), n.get("build"), n.get("provider"), n.get("extends")) == nil && !l.project.unreadInclude {
-			l.fail(n.at, "the service %s has neither an image nor a build: if this file overrides another, name both", s.Name)
+		hasImage := cmp.Or(n.get("image"), n.get("build"), n.get("provider"), n.get("extends")) != nil
+		if !hasImage && !l.project.unreadInclude {
+			l.fail(n.at, "the service %q has neither an image nor a build: if this file overrides another, name both", s.Name)
 		}
 		l.environment(s, n)
 		s.Mounted, s.unreadMount = l.mounted(n, model.get("configs"), secrets)
 	}
 }
 
-// activeProfiles refuses an unknown profile of the options, because a misspelt one would leave services out.
+// activeProfiles returns the profiles from the options, else from COMPOSE_PROFILES, else the default profile. An
+// unknown profile in the options is an error, because a typo would silently exclude services.
 func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bool {
 	wanted := l.options.Profiles
 	if len(wanted) == 0 {
@@ -59,20 +61,21 @@ func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bo
 		known = append(known, s.Profiles...)
 	}
 	for _, name := range l.options.Profiles {
-		if l.err == nil && name != AllProfiles && !slices.Contains(known, name) {
+		isUnknown := name != AllProfiles && !slices.Contains(known, name)
+		if l.err == nil && isUnknown {
 			l.err = fmt.Errorf("%w %q: the Compose files have %s", ErrNoProfile, name, cmp.Or(listed(known), "none"))
 		}
 	}
 	if len(l.options.Profiles) == 0 && envProfiles == "" {
 		if profile := l.defaultProfile(all, known); profile != "" {
 			active[profile] = true
-			l.note("No profile was chosen, so %s is taken.", profile)
+			l.note("No profile was chosen, so %q is used.", profile)
 		}
 	}
 	return active
 }
 
-// defaultProfile returns that of production, or else one without which no application would run, or "".
+// defaultProfile returns the production profile if there is one, and otherwise the result of profileOfApplication.
 func (l *loader) defaultProfile(all []Service, known []string) string {
 	for _, profile := range environments.ProductionNames {
 		if slices.Contains(known, profile) {
@@ -84,8 +87,9 @@ func (l *loader) defaultProfile(all []Service, known []string) string {
 	return profile
 }
 
-// profileOfApplication returns the profile of the best stage that starts most of the application.
-// It returns "" if a part of that runs without any.
+// profileOfApplication guesses the profile that starts the application. It prefers the stage closest to
+// production, then the most application services, and never picks a test profile. It returns "" if any application
+// service runs without a profile.
 func profileOfApplication(all []Service) string {
 	starts := map[string]int{}
 	for _, s := range all {
@@ -108,7 +112,7 @@ func profileOfApplication(all []Service) string {
 	})
 }
 
-// outline is what a service runs, as far as that is known before its variables and files are read.
+// outline classifies a service before its env files and mounts have been read.
 func (s Service) outline() workload.Workload {
 	return workload.Workload{Program: workload.Identify(s.signs()), Image: s.Image}
 }
@@ -131,16 +135,17 @@ func (l *loader) choose(all []Service, active map[string]bool) {
 		}
 	}
 	if inactive != nil {
-		l.note("Left out, because no active profile starts them: %s. With --profile, choose from %s.", listed(inactive), listed(profiles))
+		l.note("Excluded, because no active profile starts them: %s. With --profile, choose from %s.", listed(inactive), listed(profiles))
 	}
 	if empty != nil {
-		l.note("Left out, because they have 0 replicas: %s.", listed(empty))
+		l.note("Excluded, because they have 0 replicas: %s.", listed(empty))
 	}
 }
 
+// listedMax is the number of names that a note spells out. The rest are counted.
 const listedMax = 20
 
-// listed joins names in order for a sentence.
+// listed sorts, quotes and joins names for use in a sentence.
 func listed(names []string) string {
-	return words.Some(slices.Compact(slices.Sorted(slices.Values(names))), listedMax)
+	return words.Some(words.Quoted(slices.Compact(slices.Sorted(slices.Values(names)))), listedMax)
 }

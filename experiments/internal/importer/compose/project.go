@@ -11,7 +11,8 @@ type File struct {
 // Options say which services run, and how to reach the files that a project refers to.
 type Options struct {
 	Profiles []string // replace COMPOSE_PROFILES of .env
-	// Read returns a text in UTF-8. It refuses what is outside the given paths or too large. Nil refuses all.
+	// Read returns a file in UTF-8, or an error if it is outside the given paths or too large. If Read is nil, no
+	// referenced file is read.
 	Read func(path string) ([]byte, error)
 	// List returns the paths of the files in a mounted directory. It may be nil.
 	List func(directory string) []string
@@ -19,16 +20,16 @@ type Options struct {
 
 // Project is what docker compose up would start. Its values may be passwords.
 type Project struct {
-	Services []Service // by name
+	Services []Service // sorted by name
 	Inactive []string  // the services that no active profile starts, without tools and the like
-	// IsProfileGuessed tells that one was taken only because it has the application.
+	// IsProfileGuessed means that a profile was activated only because it starts the application.
 	IsProfileGuessed bool
 
 	notes         []string
-	unreadInclude bool
+	unreadInclude bool // an included file could not be read
 }
 
-// Service is one after all merging and interpolation.
+// Service is a Compose service after merging and interpolation.
 type Service struct {
 	Name                string
 	Image               string
@@ -37,7 +38,7 @@ type Service struct {
 	Profiles            []string
 
 	Environment map[string]string // with the variables of env_file
-	// UnreadEnvFiles are named as they are written. An example may have stood in for one.
+	// UnreadEnvFiles lists the missing or partly invalid env files, as written. A template may have been read instead.
 	UnreadEnvFiles []string
 
 	DependsOn   []Dependency // by name; it may name a service that is stopped or absent
@@ -57,7 +58,7 @@ type Service struct {
 	Healthcheck *Healthcheck // nil if the files have none, or disable it
 	CPUs        float64      // the limit; 0 is none
 
-	unknownReplicas bool
+	unknownReplicas bool // the replica count depends on an unset variable
 	hasExtraHosts   bool // that lead to other machines
 	unreadMount     bool // a file of configuration could not be read
 	unreadBase      bool // it extends a service of a file that could not be read
@@ -86,7 +87,7 @@ type Port struct {
 	Target    int // 0 if it is unknown
 }
 
-// Placement is what only Swarm heeds.
+// Placement holds the scheduling rules, which only Swarm applies.
 type Placement struct {
 	Global      bool     // one replica on each node
 	PerNodeMax  int64    // 0 is no limit
@@ -94,12 +95,12 @@ type Placement struct {
 	Spread      bool     // it has preferences
 }
 
-// Restart is what follows the exit of a container.
+// Restart is a container's restart policy.
 type Restart struct {
 	Policy      string         // no, always, unless-stopped or on-failure; "" if the files give none
 	AttemptsMax int64          // 0 is no limit
-	Delay       *time.Duration // only Swarm heeds it; nil if the files give none
-	InDeploy    bool           // it is deploy.restart_policy, which beats restart
+	Delay       *time.Duration // only Swarm applies it; nil if the files give none
+	InDeploy    bool           // it comes from deploy.restart_policy, which overrides restart
 }
 
 // Healthcheck has Docker's defaults where the files give no value.

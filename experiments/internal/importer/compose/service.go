@@ -19,7 +19,7 @@ const (
 
 var serviceName = regexp.MustCompile(`^[\w.-]{1,253}$`)
 
-// service decodes all that needs no other file.
+// service decodes the fields of a service that need no other file.
 func (l *loader) service(name string, n *node) Service {
 	if !serviceName.MatchString(name) {
 		l.fail(n.at, "the name of this service may have only letters, digits, dots, dashes and underscores")
@@ -94,6 +94,7 @@ func (l *loader) hostNames(name string, service *node) []string {
 
 var shortPort = regexp.MustCompile(`(?s)^(?:(?:.*:)?([^:]*):)?([^:]*)$`)
 
+// ports decodes ports in the long or short ([IP:]PUBLISHED:TARGET) syntax, and drops duplicates.
 func (l *loader) ports(n *node) (all []Port) {
 	seen := map[Port]bool{}
 	for _, item := range l.items(n) {
@@ -129,11 +130,12 @@ func (l *loader) placement(deploy *node) Placement {
 	return p
 }
 
-// restartPolicies has the policy for each word of restart, and for each condition of restart_policy.
+// restartPolicies maps the values of restart and of restart_policy.condition to Restart.Policy.
 var restartPolicies = map[string]string{
 	"no": "no", "false": "no", "none": "no", "always": "always", "any": "always", "unless-stopped": "unless-stopped", "on-failure": "on-failure",
 }
 
+// restart decodes deploy.restart_policy if it is present, and otherwise restart, as in "on-failure:3".
 func (l *loader) restart(service *node) Restart {
 	word, policy := service.get("restart"), service.get("deploy", "restart_policy")
 	if l.expect(policy, mapping) {
@@ -142,7 +144,7 @@ func (l *loader) restart(service *node) Restart {
 	name, attempts, _ := strings.Cut(l.text(word), ":")
 	r := Restart{Policy: restartPolicies[name], AttemptsMax: l.count(policy.get("max_attempts"), int64(digits(attempts))), InDeploy: policy != nil}
 	if r.Policy == "" && isKnown(name) {
-		l.fail(word.at, "this is no restart policy: Docker knows no, always, unless-stopped and on-failure")
+		l.fail(word.at, "this is not a restart policy: Docker accepts no, always, unless-stopped and on-failure")
 	}
 	if delay := policy.get("delay"); isKnown(l.text(delay)) {
 		r.Delay = new(l.duration(delay))
@@ -150,6 +152,7 @@ func (l *loader) restart(service *node) Restart {
 	return r
 }
 
+// healthcheck decodes a health check. It returns nil if the check is absent or disabled.
 func (l *loader) healthcheck(n *node) *Healthcheck {
 	if !l.expect(n, mapping) || l.flag(n.get("disable")) {
 		return nil
@@ -172,7 +175,7 @@ func (l *loader) healthcheck(n *node) *Healthcheck {
 
 var ownHost = regexp.MustCompile(`(host-gateway|127\.0\.0\.1)$`)
 
-// leadsOffHost tells whether extra_hosts, as a list or a mapping, has the address of another machine.
+// leadsOffHost reports whether extra_hosts, as a list or a mapping, has the address of another machine.
 func leadsOffHost(n *node) bool {
 	if n.absent() || n.is(scalar) {
 		return n.is(scalar) && !ownHost.MatchString(n.text)

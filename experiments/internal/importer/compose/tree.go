@@ -31,7 +31,8 @@ type position struct {
 
 func (p position) String() string { return fmt.Sprintf("%s:%d", p.file, max(p.line, 1)) }
 
-// node is a value of a file, with its variables and merge keys resolved. Nil is an absent one.
+// node is a YAML value with its variables and merge keys resolved. A nil *node is an absent value, on which is,
+// absent, get and keys may be called.
 type node struct {
 	at       position
 	kind     kind
@@ -46,6 +47,7 @@ func (n *node) is(k kind) bool { return n != nil && n.kind == k }
 
 func (n *node) absent() bool { return n == nil || n.kind == null || n.kind == removed }
 
+// get follows a path of keys. It returns nil if the value is missing, null or reset.
 func (n *node) get(keys ...string) *node {
 	for _, key := range keys {
 		if n == nil {
@@ -59,7 +61,7 @@ func (n *node) get(keys ...string) *node {
 	return n
 }
 
-// keys returns those of a mapping in order.
+// keys returns the sorted keys of a mapping, except those removed by !reset.
 func (n *node) keys() []string {
 	if n == nil {
 		return nil
@@ -90,7 +92,9 @@ func (l *loader) parse(f File, vars variables) (documents []*node) {
 		}
 		for _, top := range root.Content {
 			n := l.convert(top, f.Path, vars)
-			if l.legacy = l.legacy || isLegacy(top); l.legacy && n.is(mapping) && n.get("services") == nil {
+			l.legacy = l.legacy || isLegacy(top)
+			hasServicesAtTop := l.legacy && n.is(mapping) && n.get("services") == nil
+			if hasServicesAtTop {
 				n = n.newMapping(map[string]*node{"services": n})
 			}
 			if l.expect(n, mapping) {
@@ -101,6 +105,7 @@ func (l *loader) parse(f File, vars variables) (documents []*node) {
 	return documents
 }
 
+// convert copies a parsed YAML tree into nodes, interpolating variables and recording !reset and !override tags.
 func (l *loader) convert(from *yaml.Node, file string, vars variables) *node {
 	n := &node{at: position{file, from.Line}, replaces: from.Tag == "!override"}
 	switch {
@@ -119,14 +124,15 @@ func (l *loader) convert(from *yaml.Node, file string, vars variables) *node {
 	case from.ShortTag() != "!!null":
 		text, valid := l.interpolate(n.at, from.Value, vars)
 		if !valid {
-			l.fail(n.at, "this is no valid variable: write ${NAME} or ${NAME:-default}, and $$ for a dollar sign")
+			l.fail(n.at, "this is not a valid variable reference: write ${NAME} or ${NAME:-default}, and $$ for a dollar sign")
 		}
 		n.kind, n.text, n.written = scalar, text, from.Value
 	}
 	return n
 }
 
-// convertFields lets a mapping's own keys beat those of its merge key, and of those the first.
+// convertFields converts a mapping and applies its merge key (<<). Its own keys win, and then the first merged
+// mapping.
 func (l *loader) convertFields(from *yaml.Node, file string, vars variables) map[string]*node {
 	fields := map[string]*node{}
 	var inherited []*node
@@ -134,7 +140,7 @@ func (l *loader) convertFields(from *yaml.Node, file string, vars variables) map
 		key, value := pair[0], l.convert(pair[1], file, vars)
 		switch at := (position{file, key.Line}); {
 		case key.Kind != yaml.ScalarNode: // {{ x }} is a map whose key is a map
-			l.fail(at, "this is a template and no Compose file yet: render it, and import the result")
+			l.fail(at, "this is a template, not a rendered Compose file: render it, and import the result")
 		case key.Value == "<<" && value.is(list):
 			inherited = append(inherited, value.items...)
 		case key.Value == "<<":
@@ -154,12 +160,15 @@ func (l *loader) convertFields(from *yaml.Node, file string, vars variables) map
 	return fields
 }
 
-// merge lays over on base, and changes neither. Mappings merge by key, and lists are joined.
+// merge returns base overridden by over, and modifies neither. Mappings are merged by key, lists are concatenated,
+// and other values are replaced.
 func (l *loader) merge(base, over *node) *node {
-	if over == nil || over.is(null) && base != nil {
+	keepsBase := over == nil || over.is(null) && base != nil
+	if keepsBase {
 		return base
 	}
-	if over.replaces || !base.is(over.kind) || !l.spend(over.at, nodeBytes*(len(base.fields)+len(base.items))) {
+	replacesBase := over.replaces || !base.is(over.kind)
+	if replacesBase || !l.spend(over.at, nodeBytes*(len(base.fields)+len(base.items))) {
 		return over
 	}
 	merged := *over

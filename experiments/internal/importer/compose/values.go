@@ -13,7 +13,7 @@ import (
 
 var kindNames = map[kind]string{scalar: "a single value", list: "a list", mapping: "keys with values"}
 
-// expect tells whether n is there and of a kind. Another kind is an error.
+// expect reports whether n is present and of kind k. A value of another kind is recorded as an error.
 func (l *loader) expect(n *node, k kind) bool {
 	if !n.absent() && !n.is(k) {
 		l.fail(n.at, "Compose expects %s here, not %s", kindNames[k], kindNames[n.kind])
@@ -28,7 +28,7 @@ func (l *loader) text(n *node) string {
 	return n.text
 }
 
-// items takes a single value for a list of one.
+// items returns the items of a list. A scalar counts as a list with one item.
 func (l *loader) items(n *node) []*node {
 	if n.is(scalar) {
 		return []*node{n}
@@ -63,7 +63,8 @@ func (l *loader) pairs(n *node) map[string]string {
 
 func isKnown(text string) bool { return text != "" && !strings.Contains(text, workload.Unknown) }
 
-// quantity parses a value that is not negative. One that is absent or unknown is the usual one.
+// quantity parses a non-negative value. It returns the default, usual, if the value is absent or depends on an
+// unset variable. what describes the expected format in errors.
 func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, parse func(string) (T, error)) T {
 	text := l.text(n)
 	if !isKnown(text) {
@@ -77,7 +78,7 @@ func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, pars
 }
 
 func (l *loader) count(n *node, usual int64) int64 {
-	return quantity(l, n, usual, "a whole number from 0 on", func(text string) (int64, error) {
+	return quantity(l, n, usual, "a whole number of 0 or more", func(text string) (int64, error) {
 		return strconv.ParseInt(strings.TrimSuffix(text, ".0"), 10, 64)
 	})
 }
@@ -94,13 +95,14 @@ const day = 24 * time.Hour
 
 var weeksAndDays = regexp.MustCompile(`(?s)^(?:(\d{1,3})w)?(?:(\d{1,4})d)?(.*)`)
 
+// parseDuration extends time.ParseDuration with weeks and days.
 func parseDuration(text string) (time.Duration, error) {
 	m := weeksAndDays.FindStringSubmatch(text)
 	rest, err := time.ParseDuration(cmp.Or(m[3], "0"))
 	return time.Duration(7*digits(m[1])+digits(m[2]))*day + rest, err
 }
 
-// digits returns 0 for what is no number.
+// digits parses a non-negative integer, and returns 0 for anything else.
 func digits(text string) int {
 	n, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
@@ -131,7 +133,7 @@ func (l *loader) command(n *node) []string {
 	return l.texts(n)
 }
 
-// splitWords heeds quotes and backslashes as a shell does.
+// splitWords splits a command line into words, handling quotes and backslashes as a shell does.
 func splitWords(line string) (all []string) {
 	var word strings.Builder
 	var quote rune
@@ -143,7 +145,7 @@ func splitWords(line string) (all []string) {
 			escaped = false
 		case c == '\\' && quote != '\'':
 			begun, escaped = true, true
-		case quote == 0 && (c == '"' || c == '\''):
+		case quote == 0 && strings.ContainsRune(`"'`, c):
 			begun, quote = true, c
 		case c == quote:
 			quote = 0

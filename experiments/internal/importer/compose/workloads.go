@@ -9,7 +9,7 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// Workloads returns one for each service that runs, and notes on what they leave out.
+// Workloads returns a workload for each active service, and notes on what was ignored or approximated.
 func (p *Project) Workloads() ([]workload.Workload, []string) {
 	all := make([]workload.Workload, len(p.Services))
 	pools, swarm := p.pools(), p.isSwarm()
@@ -28,10 +28,11 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all)))
 }
 
-// envFileName matches what is safe to quote. People also write variables under env_file by mistake.
+// envFileName matches env_file entries that are safe to print. Others may be misplaced NAME=password lines.
 var envFileName = regexp.MustCompile(`^[\w./-]*env[\w./-]*$`)
 
-// addUnread prevents an all-clear while a part of the project is unknown.
+// addUnread records a missing call for each part of a service's configuration that could not be read or resolved,
+// so that no check passes on an incomplete model.
 func (p *Project) addUnread(w *workload.Workload, s Service) {
 	for _, name := range s.UnreadEnvFiles {
 		why := "an env_file could not be read, and may hold addresses"
@@ -54,7 +55,8 @@ func (p *Project) addUnread(w *workload.Workload, s Service) {
 	}
 }
 
-// notesOnRestarts say what Docker does not do for a container, and what the scenario does not do like Docker.
+// notesOnRestarts warns about failures that Docker does not recover from, and about differences between the
+// scenario and Docker.
 func (p *Project) notesOnRestarts(all []workload.Workload) (notes []string) {
 	swarm := p.isSwarm()
 	note := func(format string, concerns func(Service) bool) {
@@ -68,14 +70,14 @@ func (p *Project) notesOnRestarts(all []workload.Workload) (notes []string) {
 			notes = append(notes, fmt.Sprintf(format, listed(names)))
 		}
 	}
-	note("No restart policy brings back %s, not even after a reboot. The length of a fault must include the time until somebody does.",
+	note("No restart policy brings back %s, not even after a reboot. Include the time for a manual restart in the duration of each fault.",
 		func(s Service) bool { return !s.restarts(swarm) })
-	note("With on-failure, Docker does not promise to start %s after a reboot. The scenario does so.",
+	note("With on-failure, Docker does not promise to start %s after a reboot. The scenario assumes that it does.",
 		func(s Service) bool { return !swarm && s.Restart.Policy == "on-failure" })
-	note("Health checks change nothing for %s: without Swarm, Docker neither restarts an unhealthy container nor keeps requests from it.",
+	note("Health checks change nothing for %s: without Swarm, Docker neither restarts an unhealthy container nor stops sending it requests.",
 		func(s Service) bool { return !swarm && s.Healthcheck != nil })
 	if swarm {
-		notes = append(notes, "The files place services, so they are taken for a Swarm stack. They do not show its managers, so no task moves from a lost node to another.")
+		notes = append(notes, "The files have placement rules, so they are treated as a Swarm stack. They do not show its managers, so tasks are not rescheduled when a node fails.")
 	}
 	return notes
 }

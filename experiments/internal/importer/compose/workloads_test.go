@@ -42,8 +42,8 @@ func flatten(entries []document.Entry) (words []string) {
 func TestKeys(t *testing.T) {
 	const check = "healthcheck: {test: ping, interval: 10s, timeout: 2s}"
 	for _, c := range []struct{ service, keys, note string }{
-		{"cpus: 0.5", "[cores:0.5]", "No restart policy brings back a,"},
-		{"restart: unless-stopped, " + check, "[supervisor: start:1s]", "Health checks change nothing for a:"},
+		{"cpus: 0.5", "[cores:0.5]", "No restart policy brings back \"a\","},
+		{"restart: unless-stopped, " + check, "[supervisor: start:1s]", "Health checks change nothing for \"a\":"},
 		{"restart: 'on-failure:3'", "[supervisor: start:1s attempts:3]", "With on-failure"},
 		{"restart: always, deploy: {restart_policy: {condition: none}}", "[]", "No restart policy"},
 		{"deploy: {mode: global}, " + check, "[supervisor: start:10s hung-after:46s delay:5s max-delay:5s]", "Swarm stack"},

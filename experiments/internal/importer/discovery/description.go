@@ -126,6 +126,7 @@ type overlap struct {
 	added           int // objects that only the first defines
 }
 
+// overlap compares each object of d with its competing definition in other, if there is one.
 func (d *Description) overlap(other *Description) (n overlap) {
 	for name, named := range d.objects {
 		for _, o := range named {

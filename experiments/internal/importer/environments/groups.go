@@ -51,6 +51,7 @@ type affix struct {
 
 var sureSuffixes = []string{"stg", "preprod", "qa", "uat", "dev"}
 
+// affixOf finds the stage word in a workload's name. A suffix wins, unless the prefix is unambiguous.
 func affixOf(w workload.Workload) affix {
 	words := Words(strings.TrimSuffix(w.Name, "-"+w.Namespace))
 	if len(words) < 2 {

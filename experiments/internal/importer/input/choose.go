@@ -19,15 +19,20 @@ func (s *search) isAnyChosen() bool {
 	return slices.ContainsFunc(s.roots(), func(r *root) bool { return r.chosen != nil })
 }
 
-// isBlocked tells that the system's own manifests are damaged or unrendered, so that no example should stand in.
+// isBlocked reports whether the system's own manifests are invalid or unrendered. The search then stops, so that
+// an example is not imported in their place.
 func (s *search) isBlocked() bool {
 	blocks := func(f *discovery.File) bool { return f.Problem != nil && f.Matters() && dataEndings[ending(f.Path)] }
 	return slices.ContainsFunc(s.dirs, func(r *root) bool { return slices.ContainsFunc(r.files, blocks) })
 }
 
+// hasFoundSystem reports whether the search has found workloads, traces, or the system's unreadable manifests.
+func (s *search) hasFoundSystem() bool { return s.isAnyChosen() || s.traces != nil || s.isBlocked() }
+
 func isCompose(d *discovery.Description) bool { return d.Form == discovery.Compose }
 
-// chooseNamed demands that each named file can be used.
+// chooseNamed chooses a description from the files that the user listed. An error in their Compose project is
+// fatal.
 func (s *search) chooseNamed() {
 	r := &s.named
 	r.Found = discovery.Named(r.files, s)
@@ -42,7 +47,8 @@ func (s *search) chooseNamed() {
 	s.choose(r)
 }
 
-// choose takes the first description that has workloads. Profiles ask for one of Compose.
+// choose sets r.chosen to the best description that has workloads. If the user gave profiles, Compose projects
+// take precedence.
 func (s *search) choose(r *root) {
 	candidates := r.Readable
 	if s.Profiles != nil && slices.ContainsFunc(candidates, isCompose) {
@@ -68,9 +74,11 @@ func (s *search) withProfiles(all []*discovery.Description) []*discovery.Descrip
 	return projects[:1]
 }
 
-// preferApplication passes over a Compose project that has only the stores and consoles for developers.
+// preferApplication returns best, unless it is a Compose project that runs only stores and tools for developers
+// and one of the others runs the application.
 func (s *search) preferApplication(best *discovery.Description, others []*discovery.Description) *discovery.Description {
-	if !isCompose(best) || best.IsForProduction() || best.IsAskedFor || s.readingOf(best).startsApplication() {
+	isFinal := !isCompose(best) || best.IsForProduction() || best.IsAskedFor
+	if isFinal || s.readingOf(best).startsApplication() {
 		return best
 	}
 	for _, d := range others {
@@ -81,9 +89,9 @@ func (s *search) preferApplication(best *discovery.Description, others []*discov
 	return best
 }
 
-// conclude fills the sources with what was chosen, and tells of the rest.
+// conclude stores the chosen descriptions in Sources, and reports the alternatives, gaps and skipped files.
 func (s *search) conclude() {
-	if !s.isAnyChosen() && s.traces == nil && !s.isBlocked() {
+	if !s.hasFoundSystem() {
 		s.chooseAll()
 	}
 	taken := s.join()
@@ -93,29 +101,31 @@ func (s *search) conclude() {
 			s.fail(s.refused[name])
 		}
 	}
-	s.tellChoices(taken)
-	s.tellGaps(taken)
+	s.reportChoices(taken)
+	s.reportGaps(taken)
 	s.HasEnvironment = s.HasEnvironment || slices.ContainsFunc(s.roots(), s.isOfEnvironment)
 	if s.traces == nil {
 		for _, r := range s.dirs {
 			s.readConfigs(r)
 		}
 	}
-	s.tellSkipped()
+	s.reportSkipped()
 	s.fail(s.failure())
 }
 
-// isOfEnvironment tells that what was taken of a root is of the wanted one.
+// isOfEnvironment reports whether the description imported from r belongs to the requested environment.
 func (s *search) isOfEnvironment(r *root) bool {
 	if r.taken == nil {
 		return false
 	}
 	means := func(name string) bool { return environments.Means(s.Environment, name) }
 	isGiven := means(path.Base(r.path)) || r == &s.named && slices.ContainsFunc(r.taken.Places, means)
-	return r.taken.IsAskedFor || isGiven || r.taken.IsForProduction() && means("production")
+	isRequestedProduction := r.taken.IsForProduction() && means("production")
+	return r.taken.IsAskedFor || isGiven || isRequestedProduction
 }
 
-// chooseAll is the last resort: the workloads are only in files that a chart or kustomization has claimed or left out.
+// chooseAll is the last resort when no description has workloads. It reads every manifest, including those that
+// belong to a chart or kustomization, and records a gap.
 func (s *search) chooseAll() {
 	for _, r := range s.dirs {
 		plain := slices.DeleteFunc(slices.Clone(r.files), func(f *discovery.File) bool { return f.Form != discovery.Manifests })
@@ -127,22 +137,26 @@ func (s *search) chooseAll() {
 	}
 }
 
-// join returns what is taken of all given paths together. It has one form.
+// join merges the descriptions chosen for all roots, and sets root.taken. Manifests and Compose are never mixed.
 func (s *search) join() *discovery.Description {
 	all := &discovery.Description{Form: s.form()}
 	var parts []*discovery.Description
 	for _, r := range s.roots() {
 		d := r.chosen
-		if d == nil && len(r.Readable) > 0 && !isCompose(r.Readable[0]) {
+		hasManifests := len(r.Readable) > 0 && !isCompose(r.Readable[0])
+		if d == nil && hasManifests {
 			d = r.Readable[0] // Services and the like, for the workloads of another path
 		}
-		if d != nil && d.Form == all.Form && (!isCompose(d) || !d.Overlaps(all)) {
+		if d == nil || d.Form != all.Form {
+			continue
+		}
+		if redefinesService := isCompose(d) && d.Overlaps(all); !redefinesService {
 			all.Add(d)
 			r.taken, parts = d, append(parts, d)
 		}
 	}
 	if len(parts) == 1 {
-		return parts[0] // which has been read
+		return parts[0] // its reading is already cached
 	}
 	return all
 }
@@ -162,7 +176,7 @@ func (s *search) take(d *discovery.Description) {
 	s.Manifests.Add(d.Objects())
 }
 
-// form is that of the named files, or else that of manifests if a directory has some.
+// form returns the form to import. Explicitly listed files decide; otherwise manifests are preferred to Compose.
 func (s *search) form() discovery.Form {
 	if s.named.chosen != nil {
 		return s.named.chosen.Form
@@ -174,7 +188,8 @@ func (s *search) form() discovery.Form {
 	return discovery.Compose
 }
 
-// failure returns why nothing can be imported, if that is known. Traces alone are taken whole or not at all.
+// failure returns the reason why the import must fail, or nil. If there are only traces, one damaged file is
+// fatal.
 func (s *search) failure() error {
 	for _, err := range s.damaged {
 		if errors.Is(err, spans.ErrLimit) && s.traces != nil {
@@ -187,7 +202,7 @@ func (s *search) failure() error {
 	reasons := s.damaged[:min(len(s.damaged), 1)]
 	if s.traces == nil {
 		for _, g := range s.Gaps {
-			text := strings.TrimPrefix(g.Text, unreadableLead) // it is the whole system, and no part
+			text := strings.TrimPrefix(g.Text, unreadableLead) // the whole system is unreadable, not just a part
 			reasons = append(reasons, errors.New(strings.TrimSpace(text+"\n  "+g.Command)))
 		}
 	}

@@ -7,11 +7,13 @@ import (
 	"nines/experiments/internal/importer/appconfig"
 )
 
-// readConfigs adds the applications' own configuration. A .env that a description refers to is that one's.
+// readConfigs adds the application configuration files of a root. A .env file that the deployment refers to is
+// skipped, because it has been read as part of the deployment.
 func (s *search) readConfigs(r *root) {
 	for _, name := range r.configs {
 		isManifest := s.parsed[name] != nil && s.parsed[name].Problem == nil // such as an Application of Argo CD
-		if isManifest || path.Base(name) == ".env" && s.referred[name] {
+		isOfDeployment := path.Base(name) == ".env" && s.referred[name]
+		if isManifest || isOfDeployment {
 			continue
 		}
 		dirs := strings.Split(path.Dir(strings.TrimPrefix(name, r.path+"/")), "/")

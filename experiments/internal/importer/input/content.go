@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	headSize       = 64 << 10 // how much of a file decides what it is
-	binaryHeadSize = 512      // the header of a tar archive, which has the latest of the binarySigns
+	headSize       = 64 << 10 // bytes examined to classify a file
+	binaryHeadSize = 512      // one tar header, whose signature is the furthest from the start
 )
 
 // foreign is the error for a file that shows no sign of being traces or manifests.
@@ -24,7 +24,7 @@ type foreign struct{ error }
 
 func (f foreign) Unwrap() error { return f.error }
 
-// sign shows by the first bytes of a file that it cannot be used.
+// sign is the signature of an unsupported file format, with advice for the user.
 type sign struct {
 	pattern *regexp.Regexp
 	advice  string
@@ -43,7 +43,7 @@ var (
 		{regexp.MustCompile(`^\s*$`), "empty; check the command that wrote it"},
 		{regexp.MustCompile(`(?i)^\s*<(!doctype html|html|head|body)`), "a web page, perhaps a login or an error; export the traces again, as JSON"},
 		{regexp.MustCompile(`[\x00-\x08]`), "binary; traces must be JSON, and manifests YAML or JSON"},
-		{regexp.MustCompile(`(?m)^(systems:|\{\s*"systems"\s*:)`), "a scenario of nines; give it to nines run, or lay it over an import with --with"},
+		{regexp.MustCompile(`(?m)^(systems:|\{\s*"systems"\s*:)`), "a scenario of nines; give it to nines run, or apply it to an import with --with"},
 	}
 	manifestMark = regexp.MustCompile(`(?m)(^|[{,-])\s*["']?apiVersion["']?\s*:`)
 	composeMark  = regexp.MustCompile(`(?m)^services:|[{,]\s*"?services"?\s*:\s*\{`)
@@ -55,7 +55,8 @@ type damagedTraces struct{ error }
 
 func (d damagedTraces) Unwrap() error { return d.error }
 
-// read adds the spans of a file, or else returns it. It may be compressed with gzip.
+// read reads one file, which may be compressed with gzip. Traces are added to s.Spans, and f is then nil. A file
+// of any other known form is returned.
 func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) {
 	file, err := unpack(r)
 	if err == nil {
@@ -64,14 +65,16 @@ func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) 
 	switch {
 	case file.err != nil:
 		return nil, fmt.Errorf("%s: %w", name, file.err)
-	case file.isCut && err != nil:
+	case file.isTruncated && err != nil:
 		return nil, fmt.Errorf("%s: the gzip file is cut off; copy or export it again", name)
-	case file.isCut:
+	case file.isTruncated:
 		s.note(name + ": the gzip file is cut off, so its end is missing")
 	}
 	return f, err
 }
 
+// readPlain is read after decompression. It classifies the file by its first bytes, so that traces can be
+// streamed.
 func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error) {
 	raw := bufio.NewReaderSize(file, headSize)
 	start, _ := raw.Peek(binaryHeadSize) // the file keeps its error
@@ -87,7 +90,7 @@ func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error
 	isJSON := len(head) > 0 && (head[0] == '{' || head[0] == '[')
 	trace := traceMark.FindIndex(head)
 	if isJSON && trace != nil {
-		head = head[:trace[0]] // what spans hold says nothing about the file
+		head = head[:trace[0]] // span attributes may contain keys such as apiVersion
 	}
 	manifest := manifestMark.FindIndex(head)
 	if manifest == nil && trace == nil {
@@ -96,16 +99,21 @@ func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error
 		}
 	}
 	isCompose := composeMark.Match(head) && (trace == nil || !isJSON) // a format of logs may name a traceId
-	if manifest == nil && !isCompose && (isJSON || trace != nil) {    // a cut from a file of lines begins anywhere
+	// An excerpt of a JSON Lines file may start in mid-line, so a trace key is enough.
+	isTraces := manifest == nil && !isCompose && (isJSON || trace != nil)
+	if isTraces {
 		return nil, s.readTraces(name, text, trace != nil)
 	}
 	f, err := parse(name, text, file)
-	if err == nil && (f == nil || f.Problem != nil && manifest == nil) {
-		return nil, foreign{fmt.Errorf("%s: holds neither traces in JSON, nor manifests of Kubernetes, nor services of Compose", name)}
+	isUnrecognized := f == nil || f.Problem != nil && manifest == nil
+	if err == nil && isUnrecognized {
+		return nil, foreign{fmt.Errorf("%s: holds neither JSON traces, nor Kubernetes manifests, nor Compose services", name)}
 	}
 	return f, err
 }
 
+// readTraces adds the spans of a file. A parse error counts as damage only if the file has a trace key (hasMark).
+// Otherwise the file is unrelated JSON.
 func (s *Sources) readTraces(name string, text io.Reader, hasMark bool) error {
 	switch err := s.Spans.Read(name, text); {
 	case err == nil:
@@ -117,6 +125,7 @@ func (s *Sources) readTraces(name string, text io.Reader, hasMark bool) error {
 	}
 }
 
+// refuse returns an error with advice if head matches one of the signatures.
 func refuse(name string, head []byte, signs []sign) error {
 	for _, sign := range signs {
 		if sign.pattern.Match(head) {
@@ -126,18 +135,20 @@ func refuse(name string, head []byte, signs []sign) error {
 	return nil
 }
 
+// parse reads a whole file as manifests or Compose. It rejects a truncated gzip file.
 func parse(name string, r io.Reader, file *unpacked) (*discovery.File, error) {
 	text, err := readText(r)
 	switch {
 	case err != nil:
 		return nil, err
-	case file.isCut: // YAML that is cut off may still be valid
+	case file.isTruncated: // YAML that is cut off may still be valid
 		return nil, io.ErrUnexpectedEOF
 	}
 	return discovery.Parse(name, text), nil
 }
 
-// readText returns UTF-8. A text that is too large stays so, because decoding could make it fit without its end.
+// readText reads a file and converts it to UTF-8. An oversized file is returned undecoded, so that the caller's
+// size check rejects it: decoding could shrink the truncated text below the limit.
 func readText(r io.Reader) ([]byte, error) {
 	raw, err := io.ReadAll(io.LimitReader(r, manifests.BytesMax+1))
 	if err != nil || len(raw) > manifests.BytesMax {

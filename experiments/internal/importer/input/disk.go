@@ -14,18 +14,18 @@ import (
 // entry is a file or a directory.
 type entry struct {
 	path      string      // with forward slashes
-	real      string      // the same for all ways to it
-	mode      fs.FileMode // the type of what it leads to
-	size      int64       // if it was given
+	real      string      // the canonical path, with symbolic links resolved
+	mode      fs.FileMode // the file type, after following links
+	size      int64       // set only where progress reporting needs it
 	link      string      // the real path of the link itself, if it is one
 	isOutside bool        // a link leads out of the given paths
 }
 
-// volume holds the files: a disk, or what was dropped on a page.
+// volume abstracts file access: the disk, or the files dropped into the lab in a browser.
 type volume interface {
 	// find returns an entry within the given paths.
 	find(path string) (entry, error)
-	// entries returns those of a directory, by name.
+	// entries lists a directory, sorted by name.
 	entries(dir entry) ([]entry, error)
 	open(file entry) (io.ReadSeekCloser, error)
 	// allow adds a file to the given paths. If it is a link, its target is not added.
@@ -34,10 +34,10 @@ type volume interface {
 
 var errOutside = errors.New("it lies outside the given paths")
 
-// disk is the file system, as far as some paths reach.
+// disk is the file system, restricted to the paths that the user gave.
 type disk struct {
 	given   []entry         // in their order, each once
-	working string          // the directory, without links
+	working string          // the working directory, with links resolved
 	allowed map[string]bool // absolute paths, both as they were given and without links
 }
 
@@ -59,6 +59,7 @@ func newDisk(paths []string) (*disk, error) {
 	return d, nil
 }
 
+// admit allows access to a path that the user gave, and returns its entry. "-" is standard input.
 func (d *disk) admit(name string) (entry, error) {
 	if name == "-" {
 		return entry{path: name, mode: fs.ModeNamedPipe}, nil
@@ -99,6 +100,7 @@ func (d *disk) allow(name string) {
 	d.allowed[filepath.Join(d.resolve(path.Dir(name)), path.Base(name))] = true
 }
 
+// holds reports whether an absolute path is an allowed path or lies below one.
 func (d *disk) holds(absolute string) bool {
 	for !d.allowed[absolute] && absolute != filepath.Dir(absolute) {
 		absolute = filepath.Dir(absolute)
@@ -107,7 +109,7 @@ func (d *disk) holds(absolute string) bool {
 }
 
 func (d *disk) find(name string) (entry, error) {
-	if !d.holds(d.absolute(name)) { // it does not even ask whether that exists
+	if !d.holds(d.absolute(name)) { // checked first, so that nothing outside is even probed
 		return entry{}, fs.ErrNotExist
 	}
 	e, err := d.follow(name)
@@ -117,6 +119,7 @@ func (d *disk) find(name string) (entry, error) {
 	return e, err
 }
 
+// follow resolves the links in a path, and marks a target outside the allowed paths.
 func (d *disk) follow(name string) (entry, error) {
 	e := entry{path: name, real: d.resolve(name), mode: fs.ModeIrregular}
 	info, err := os.Stat(name)

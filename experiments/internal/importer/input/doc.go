@@ -3,9 +3,9 @@
 //	files, directories, stdin → gunzip → UTF-8 ─┬─▶ traces (package spans)
 //	                                            └─▶ descriptions (package discovery) → manifests or Compose
 //
-// It knows each file by its content, and says what to do with one that it cannot use. A named file must be
-// usable. Of a directory it takes all traces and the best description. The others become choices, and what may
-// belong to the system but cannot be read becomes a gap.
+// It recognizes each file by its content, and gives advice about a file that it cannot use. A file that the user
+// lists must be usable. From a directory it reads all traces and the best description. Each other description is
+// reported as a [Choice]. Anything that may belong to the system but cannot be read is reported as a [Gap].
 //
 // A directory is searched in tiers, each only if those before it gave nothing: its ordinary files; tests, examples
 // and documentation; code and other projects; and last the traces and manifests behind links that lead outside.

@@ -61,7 +61,7 @@ func (d *dropped) open(file entry) (io.ReadSeekCloser, error) {
 
 func (d *dropped) allow(string) {}
 
-// addDropped adds the named files, and the folders of the others.
+// addDropped adds the files that were dropped individually, and the top-level folders of the other files.
 func (s *search) addDropped(d *dropped) {
 	given := map[string]bool{}
 	for name, f := range d.files {

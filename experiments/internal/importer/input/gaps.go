@@ -13,32 +13,33 @@ import (
 
 const unreadableLead = "A part of the system may be in a file that cannot be read: "
 
-// tellGaps records what may belong to the system and was not read.
-func (s *search) tellGaps(taken *discovery.Description) {
+// reportGaps records everything that may belong to the system but was not read.
+func (s *search) reportGaps(taken *discovery.Description) {
 	for _, r := range s.roots() {
 		if len(r.Charts) > 0 {
-			s.tellChart(r)
+			s.reportChart(r)
 		}
 		for _, d := range r.considered() {
-			s.tellChanges(r, d)
-			s.tellDamage(d)
+			s.reportChanges(r, d)
+			s.reportDamage(d)
 			if isCompose(d) {
-				s.tellProfiles(r, d)
+				s.reportProfiles(r, d)
 			}
 		}
 		if s.isAnyChosen() && s.traces == nil {
-			s.tellStores(r, taken)
+			s.reportStores(r, taken)
 		}
 	}
 	if taken.Doubtful != nil {
-		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in what was left out as an alternative: " + shown(taken.Doubtful) + "."})
+		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in files that were excluded as an alternative: " + shown(taken.Doubtful) + "."})
 	}
 	if s.damaged != nil && s.traces != nil {
 		s.gap(Gap{Name: "traces", Text: "Some traces cannot be read: " + s.damaged[0].Error() + "."})
 	}
 }
 
-// considered returns the first descriptions that were passed over, and the one that was taken.
+// considered returns the descriptions whose problems are reported: the first few in r.passed, and the imported
+// one.
 func (r *root) considered() []*discovery.Description {
 	all := slices.Clone(r.passed[:min(len(r.passed), problemsMax)])
 	if r.taken != nil && !slices.Contains(all, r.taken) {
@@ -47,20 +48,24 @@ func (r *root) considered() []*discovery.Description {
 	return all
 }
 
-// tellProfiles asks about the rest of an application that runs only with profiles.
-func (s *search) tellProfiles(r *root, d *discovery.Description) {
+// reportProfiles records a gap if the application runs only under profiles, the user chose none, and some services
+// are inactive.
+func (s *search) reportProfiles(r *root, d *discovery.Description) {
 	read := s.readingOf(d)
-	if read.err != nil || read.project.Inactive == nil || s.Profiles != nil || read.startsApplication() {
+	hasInactive := read.err == nil && read.project.Inactive != nil
+	needsProfile := s.Profiles == nil && !read.startsApplication()
+	if !hasInactive || !needsProfile {
 		return
 	}
-	gap := Gap{Name: "profiles", Text: "A part of the system may be in services that only --profile starts: " + shown(read.project.Inactive) + "."}
+	gap := Gap{Name: "profiles", Text: "A part of the system may be in services that only --profile starts: " + shownNames(read.project.Inactive) + "."}
 	if !slices.Contains(d.Places, stdinName) {
 		gap.Command = s.command(r, d) + " --profile " + shell.Quote(compose.AllProfiles)
 	}
 	s.gap(gap)
 }
 
-func (s *search) tellChart(r *root) {
+// reportChart records a gap for the best Helm chart, with the command that renders and imports it.
+func (s *search) reportChart(r *root) {
 	chart, all := r.Charts[0], &discovery.Description{}
 	text := "A part of the system may be in a Helm chart, which must be rendered first: " + shown(chart.Places) + "."
 	switch {
@@ -68,20 +73,21 @@ func (s *search) tellChart(r *root) {
 	case chart.AddsTo(r.chosen, s):
 		all.Add(r.chosen)
 	default:
-		text += " If it adds to the manifests, name them too."
+		text += " If the chart is deployed together with the manifests, add their paths to the command."
 	}
 	all.Add(chart)
 	s.gap(Gap{"chart", text, s.command(r, all)})
 }
 
-// tellChanges makes no gap of kustomizations that set only a namespace or the tags of images.
-func (s *search) tellChanges(r *root, d *discovery.Description) {
+// reportChanges reports the kustomizations that were not rendered. If they set only a namespace or image tags,
+// that is a choice rather than a gap.
+func (s *search) reportChanges(r *root, d *discovery.Description) {
 	var dirs []string
 	matters := false
 	for _, renderer := range d.Renderers {
 		dirs, matters = append(dirs, renderer.Dir), matters || renderer.Matters
 	}
-	text := "What a kustomization changes or adds was not read: " + shown(dirs) + "."
+	text := "The changes that a kustomization makes were not applied: " + shown(dirs) + "."
 	if matters {
 		s.gap(Gap{"kustomization", text, s.command(r, d)})
 	} else if dirs != nil {
@@ -89,13 +95,15 @@ func (s *search) tellChanges(r *root, d *discovery.Description) {
 	}
 }
 
-func (s *search) tellDamage(d *discovery.Description) {
+// reportDamage records a gap for the unreadable files of d that may define workloads, and a note for the others.
+func (s *search) reportDamage(d *discovery.Description) {
 	var first error
 	var damaged, idle []string
+	foundNothing := !s.isAnyChosen() && s.traces == nil
 	for _, f := range d.Files {
 		switch {
 		case f.Problem == nil:
-		case f.Matters() || !s.isAnyChosen() && s.traces == nil:
+		case f.Matters() || foundNothing:
 			first, damaged = cmp.Or(first, f.Problem), append(damaged, f.Path)
 		default:
 			idle = append(idle, f.Path)
@@ -110,17 +118,19 @@ func (s *search) tellDamage(d *discovery.Description) {
 	}
 	text := unreadableLead + first.Error() + "."
 	if len(damaged) > 1 {
-		text += " Nor can these: " + shown(damaged[1:]) + "."
+		text += " These files cannot be read either: " + shown(damaged[1:]) + "."
 	}
 	s.gap(Gap{Name: "unreadable", Text: text})
 }
 
-// tellStores finds the stores that developers run, and of which the taken description shows nothing.
-func (s *search) tellStores(r *root, taken *discovery.Description) {
+// reportStores records a gap if the best Compose project or another environment runs a store that the imported
+// description lacks. Production then probably uses a managed store that its files do not show.
+func (s *search) reportStores(r *root, taken *discovery.Description) {
 	firstProject := slices.IndexFunc(r.Readable, isCompose)
 	for i, d := range r.Readable {
 		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken)
-		if d == r.taken || i != firstProject && !isOtherEnvironment {
+		isComparable := i == firstProject || isOtherEnvironment
+		if d == r.taken || !isComparable {
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(s.readingOf(d).workloads), func(w workload.Workload) bool { return s.isOptional(w.Name, d) })
@@ -132,12 +142,13 @@ func (s *search) tellStores(r *root, taken *discovery.Description) {
 	}
 }
 
-// isOptional tells that the taken project has a service behind a profile, and another may run it only by a guess at one.
+// isOptional reports whether a service is inactive in the imported project, and other was read with a guessed
+// profile. Its presence in other is then no evidence that it is needed.
 func (s *search) isOptional(service string, other *discovery.Description) bool {
 	return s.project != nil && slices.Contains(s.project.Inactive, service) && s.readingOf(other).isGuess()
 }
 
-// StoresOnlyIn returns the gap for the products that an alternative runs, and of which the taken workloads show nothing.
+// StoresOnlyIn returns a gap for the stores in other whose product the taken workloads neither run nor call.
 func StoresOnlyIn(other, taken []workload.Workload) (gap Gap, found bool) {
 	known := map[string]bool{"": true}
 	for _, w := range taken {
@@ -152,5 +163,5 @@ func StoresOnlyIn(other, taken []workload.Workload) (gap Gap, found bool) {
 			lacking = append(lacking, w.Name)
 		}
 	}
-	return Gap{Name: "stores", Text: "Only an alternative that was not read has these stores: " + shown(lacking) + "."}, lacking != nil
+	return Gap{Name: "stores", Text: "Only an alternative that was not read has these stores: " + shownNames(lacking) + "."}, lacking != nil
 }

@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// RatioMax is how many times its size a part of a gzip file may unpack to. Real traces reach
-	// about 50, because their ids are random. The format allows about 1,000.
+	// RatioMax is the highest compression ratio accepted, as a guard against gzip bombs. Real traces reach about 50,
+	// because their IDs are random. The format allows about 1,000.
 	RatioMax = 250
-	// creditMax is how many bytes may exceed the ratio. It is also the most that a file can save
-	// up, so a bomb is found as quickly after a harmless start.
+	// creditMax is the capacity of the token bucket that enforces RatioMax. The cap means that a bomb is detected just
+	// as quickly after a long, harmless prefix.
 	creditMax = 4 << 20
 	// readMax keeps one read far below creditMax, which a file of any ratio could otherwise exceed.
 	readMax   = 256 << 10
@@ -28,15 +28,15 @@ const (
 var errBomb = fmt.Errorf("%w: it unpacks to more than %d times its size; if it really holds traces or manifests, unpack it with gunzip first",
 	spans.ErrLimit, RatioMax)
 
-// unpacked is the content of a file, compressed or not.
+// unpacked reads the content of a file, decompressing it if necessary.
 type unpacked struct {
-	content io.Reader
-	credit  int
-	isCut   bool  // the content ends early, but what came is good
-	err     error // the content cannot be trusted
+	content     io.Reader
+	credit      int   // token bucket: each stored byte adds RatioMax, and each content byte takes one
+	isTruncated bool  // the file is truncated, but the content so far is valid
+	err         error // the content cannot be trusted
 }
 
-// counted tells how many bytes each read gave.
+// counted is a reader that reports the size of each read.
 type counted struct {
 	io.Reader
 	count func(n int)
@@ -48,13 +48,15 @@ func (c counted) Read(p []byte) (int, error) {
 	return n, err
 }
 
+// unpack removes up to layersMax layers of gzip. The result is non-nil even after an error.
 func unpack(r io.Reader) (*unpacked, error) {
 	u := &unpacked{credit: creditMax}
 	u.content = counted{r, func(n int) { u.credit = min(u.credit+RatioMax*n, creditMax) }}
 	for range layersMax {
 		in := bufio.NewReader(u.content)
 		magic, err := in.Peek(2)
-		if u.content = in; string(magic) != gzipMagic {
+		u.content = in
+		if string(magic) != gzipMagic {
 			u.fail(err)
 			break
 		}
@@ -66,8 +68,9 @@ func unpack(r io.Reader) (*unpacked, error) {
 	return u, u.err
 }
 
+// Read implements io.Reader. Errors are sticky, and truncation is reported as io.EOF with isTruncated set.
 func (u *unpacked) Read(p []byte) (n int, err error) {
-	if u.err == nil && !u.isCut {
+	if u.err == nil && !u.isTruncated {
 		n, err = u.content.Read(p[:min(len(p), readMax)])
 		if u.credit -= n; u.credit < 0 {
 			err = errBomb
@@ -77,7 +80,7 @@ func (u *unpacked) Read(p []byte) (n int, err error) {
 	switch {
 	case u.err != nil:
 		return 0, u.err
-	case u.isCut:
+	case u.isTruncated:
 		return n, io.EOF
 	}
 	return n, err
@@ -90,8 +93,8 @@ func (u *unpacked) fail(err error) {
 	switch {
 	case err == nil || err == io.EOF:
 	case err == io.ErrUnexpectedEOF:
-		u.isCut = true
-	case isCorrupt || err == gzip.ErrChecksum || err == gzip.ErrHeader:
+		u.isTruncated = true
+	case isCorrupt, err == gzip.ErrChecksum, err == gzip.ErrHeader:
 		u.err = errors.New("the gzip file is damaged; copy or export it again")
 	case hasPath:
 		u.err = path.Err

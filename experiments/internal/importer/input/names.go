@@ -10,15 +10,16 @@ import (
 	"nines/sim/words"
 )
 
-// tier says how likely an entry of a directory describes the system. One is searched only if those before it gave nothing.
+// tier ranks directory entries by how likely they are to describe the system. A tier is searched only if the
+// earlier tiers yielded nothing.
 type tier int
 
 const (
 	likely   tier = iota
 	aside         // tests, examples, documentation and backups
 	unlikely      // code, pictures and other projects
-	outside       // what links lead to beyond the given paths
-	tiers
+	outside       // targets of links that leave the given paths
+	tiers         // the number of tiers
 )
 
 func setOf(names string) map[string]bool {
@@ -31,7 +32,8 @@ func setOf(names string) map[string]bool {
 
 var (
 	yamlEndings = setOf(".yaml .yml")
-	// dataEndings are those of files whose damage is reported. Others, such as a README, may only quote manifests.
+	// dataEndings are the extensions of files whose parse errors are reported. Other files, such as a README, may only
+	// quote manifests.
 	dataEndings     = setOf(".json .jsonl .ndjson .yaml .yml .gz")
 	templateEndings = setOf(".j2 .jinja .jinja2 .tpl .tmpl .template .gotmpl .tftpl .erb .in .envsubst")
 	backupEndings   = setOf(".bak .orig .old .example .sample .dist .disabled .yaml~ .yml~")
@@ -72,15 +74,20 @@ var hiddenDeployments = setOf(".k8s .kubernetes .deploy .helm")
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") && !hiddenDeployments[name] }
 
-// suggestsSystem tells by its name alone that an entry may hold a part of the system.
+// suggestsSystem reports whether an entry's name suggests that it holds a part of the system.
 func suggestsSystem(file string) bool {
 	isInDeployment := discovery.IsForDeployment(path.Base(file)) || discovery.IsForDeployment(path.Base(path.Dir(file)))
 	return yamlEndings[ending(file)] || isInDeployment && ending(file) == ""
 }
 
-// shown names the first of some paths.
+// namedMax is the number of paths or names that a sentence spells out. The rest are counted.
+const namedMax = 5
+
+// shownNames lists the names of workloads for a sentence, in quotes.
+func shownNames(names []string) string { return words.Some(words.Quoted(names), namedMax) }
+
+// shown lists paths for a sentence, made safe to print.
 func shown(paths []string) string {
-	const namedMax = 5
 	paths = slices.Clone(paths)
 	for i := range min(len(paths), namedMax+1) {
 		paths[i] = untrusted.Path(paths[i])

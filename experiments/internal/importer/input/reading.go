@@ -10,7 +10,7 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// reading is what a description holds.
+// reading is the result of converting a description to workloads.
 type reading struct {
 	workloads []workload.Workload
 	notes     []string
@@ -18,7 +18,8 @@ type reading struct {
 	err       error
 }
 
-// readingOf reads each description once, because that takes most of the time of a large import.
+// readingOf converts a description to workloads. It caches the result, because this dominates the time of a large
+// import.
 func (s *search) readingOf(d *discovery.Description) *reading {
 	if known := s.readings[d]; known != nil {
 		return known
@@ -35,11 +36,13 @@ func (s *search) readingOf(d *discovery.Description) *reading {
 
 func (r *reading) isGuess() bool { return r.project != nil && r.project.IsProfileGuessed }
 
-// startsApplication tells that it has more than stores and consoles, without a guess at a profile.
+// startsApplication reports whether the description runs application code, not just stores and tools, without a
+// guessed profile.
 func (r *reading) startsApplication() bool {
 	return !r.isGuess() && slices.ContainsFunc(r.workloads, workload.Workload.IsApplication)
 }
 
+// loadProject loads the Compose files of a description. Several joined projects are loaded as includes of one file.
 func (s *search) loadProject(d *discovery.Description) (*compose.Project, error) {
 	var files []compose.File
 	for _, f := range d.Files {

@@ -13,9 +13,9 @@ import (
 // listedMax bounds a listing, because a container may mount the whole repository.
 const listedMax = 2000
 
-var errNoText = errors.New("it is no regular file, or too large")
+var errNoText = errors.New("it is not a regular file, or is too large")
 
-// text returns a file that another refers to, in UTF-8.
+// text returns a referenced file in UTF-8, and marks it as referred to.
 func (s *search) text(name string) ([]byte, error) {
 	e, err := s.volume.find(name)
 	if errors.Is(err, errOutside) && path.Base(name) == ".env" {
@@ -53,7 +53,7 @@ func (s *search) Text(name string) string {
 	return string(text)
 }
 
-// List implements [discovery.Tree]. Of a large directory it returns the upper levels.
+// List implements [discovery.Tree]. It walks breadth first, and stops after about listedMax entries.
 func (s *search) List(dir string) (files []string) {
 	top, err := s.volume.find(dir)
 	if err != nil || !top.mode.IsDir() {

@@ -239,7 +239,7 @@ func TestProductionAndTheApplicationComeFirst(t *testing.T) {
 		"a profile":       {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [prod]"}, want: "redis=1 web=2"},
 		"another profile": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [app]"}, want: "redis=1 web=2"},
 		"several profiles": {files: files{"compose.yaml": `services: {a: {image: a, profiles: [x, y]}, b: {image: b, profiles: [y]}, c: {image: c, profiles: [z]}}`},
-			want: "a=1 b=1 ?profiles", told: "starts: c. nines import compose.yaml --profile '*'"},
+			want: "a=1 b=1 ?profiles", told: "starts: 'c'. nines import compose.yaml --profile '*'"},
 		"a profile of tests": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [e2e]"}, want: "redis=1 ?profiles"},
 		"an optional part":   {files: files{"compose.yaml": containers("api=1 web=2") + "    profiles: [app]"}, want: "api=1"},
 		"an optional store": {files: files{"compose.yaml": "services: {a: {image: a, profiles: [x]}, redis: {image: redis, profiles: [x]}}",

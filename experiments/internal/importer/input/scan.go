@@ -13,7 +13,8 @@ import (
 	"nines/experiments/internal/importer/discovery"
 )
 
-// scan reads what a directory has of one tier. It follows links last, so that a file is known by its own path.
+// scan reads the files of one tier below a root, and updates the root's chosen description. Links are followed
+// last, so that a file is reported under its real path.
 func (s *search) scan(r *root, t tier) {
 	known := len(r.files)
 	var promising []entry
@@ -42,7 +43,8 @@ func (s *search) scan(r *root, t tier) {
 	}
 }
 
-// visit appends the promising files at or below an entry. It opens no pipe, which could wait forever.
+// visit appends the files at or below e that are worth parsing to promising, and queues links and entries of later
+// tiers in r.waiting. It never opens a pipe, which could block forever.
 func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 	switch {
 	case s.isRepeated(e, t):
@@ -58,7 +60,7 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 		s.unopened = append(s.unopened, e.path)
 	case e.mode.IsRegular() && s.isPromising(e, t):
 		promising = append(promising, e)
-	case s.sniffer.files > thoroughMax && t < unlikely: // a glance may have missed something
+	case s.sniffer.files > thoroughMax && t < unlikely: // only its start may have been checked, so retry later
 		r.waiting[unlikely] = append(r.waiting[unlikely], e)
 	default:
 		s.skipped = append(s.skipped, e.path)
@@ -66,7 +68,8 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 	return promising
 }
 
-// isRepeated lets each link lead into a directory again, unless that is a circle, because environments share files so.
+// isRepeated reports whether an entry was already visited. In the first tier a directory is visited once for each
+// link to it, because environments share files that way. A link to its own ancestor is always skipped.
 func (s *search) isRepeated(e entry, t tier) bool {
 	if !e.mode.IsDir() || t > likely {
 		return s.seen[e.real]
@@ -81,6 +84,8 @@ func (e entry) tier() tier {
 	return tierOf(e.path, e.mode.IsDir())
 }
 
+// enter marks a directory as visited, collects its application configuration files, and returns the entries to
+// search. Hidden entries and other roots are omitted.
 func (s *search) enter(r *root, dir entry, t tier) []entry {
 	s.seen[dir.real], s.seen[cmp.Or(dir.link, dir.real)] = true, true
 	all, err := s.volume.entries(dir)
@@ -100,13 +105,15 @@ func (s *search) enter(r *root, dir entry, t tier) []entry {
 	})
 }
 
+// isPromising reports whether a file is worth parsing, and if so adds its size to the progress total.
 func (s *search) isPromising(e entry, t tier) bool {
 	file, err := s.volume.open(e)
 	if err != nil {
-		return dataEndings[ending(e.path)] // so that the error is told
+		return dataEndings[ending(e.path)] // so that the error is reported
 	}
 	defer file.Close()
-	if t < unlikely && s.sniffer.looksForeign(e.path, file) || !s.sniffer.isPromising(e.path, file) {
+	isRejectedEarly := t < unlikely && s.sniffer.looksForeign(e.path, file)
+	if isRejectedEarly || !s.sniffer.isPromising(e.path, file) {
 		return false
 	}
 	e.size, _ = file.Seek(0, io.SeekEnd)
@@ -114,13 +121,14 @@ func (s *search) isPromising(e entry, t tier) bool {
 	return true
 }
 
-// readFound reads a file of a directory. Its damage does not end the search.
+// readFound reads a file that was found in a directory. Unlike in a listed file, an error does not end the search.
 func (s *search) readFound(r *root, e entry, t tier) {
 	f, err := s.readEntry(e)
 	isDamaged := err != nil || f != nil && f.Problem != nil
 	mayOnlyQuote := !dataEndings[ending(e.path)] && (f == nil || !templateEndings[ending(e.path)])
+	isOutsideCompose := f != nil && f.Form == discovery.Compose && t == outside
 	switch {
-	case isForeign(err), isDamaged && mayOnlyQuote, f != nil && f.Form == discovery.Compose && t == outside:
+	case isForeign(err), isDamaged && mayOnlyQuote, isOutsideCompose:
 		s.skipped = append(s.skipped, e.path)
 	case f != nil:
 		r.files = append(r.files, f)
@@ -131,7 +139,8 @@ func (s *search) readFound(r *root, e entry, t tier) {
 	}
 }
 
-// readEntry makes the failure to read a file of YAML its problem.
+// readEntry is read with a cache. An unreadable YAML file is returned with its Problem set, so that it is reported
+// only if its description is considered.
 func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 	if f := s.parsed[e.path]; f != nil {
 		return f, nil
@@ -143,7 +152,8 @@ func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 		f, err = s.read(e.path, counted{file, s.meter.count})
 	}
 	_, hasTraces := errors.AsType[damagedTraces](err)
-	if err != nil && !isForeign(err) && !hasTraces && yamlEndings[ending(strings.TrimSuffix(e.path, ".gz"))] {
+	isUnreadable := err != nil && !isForeign(err) && !hasTraces
+	if isUnreadable && yamlEndings[ending(strings.TrimSuffix(e.path, ".gz"))] {
 		f, err = &discovery.File{Path: e.path, Form: discovery.FormByName(e.path), Problem: err}, nil
 	}
 	s.parsed[e.path] = f

@@ -12,14 +12,14 @@ import (
 
 const stdinName = "standard input"
 
-// search is one reading of some paths.
+// search is the state of one call to Read, ReadPaths or ReadFiles.
 type search struct {
 	*Sources
 	volume  volume
 	sniffer sniffer
 	meter   meter
 
-	named       root // the files that were given by themselves
+	named       root // the files that the user listed individually
 	dirs        []*root
 	isUnordered bool // the order of the named files means nothing
 
@@ -28,7 +28,7 @@ type search struct {
 	refused  map[string]error           // named files of no known form, by path
 	referred map[string]bool            // the paths that were read because a file names them
 	readings map[*discovery.Description]*reading
-	traces   []string
+	traces   []string // the paths of the trace files that were read
 	skipped  []string // files of no known form
 	damaged  []error  // of traces
 	unopened []string // directories and links that cannot be read
@@ -37,14 +37,14 @@ type search struct {
 
 // root is a directory that was given, or all named files.
 type root struct {
-	path    string // "" for the named files
-	waiting [tiers][]entry
+	path    string         // "" for the named files
+	waiting [tiers][]entry // entries not yet visited, by tier
 	files   []*discovery.File
 	configs []string // the paths of the applications' own configuration
 	discovery.Found
-	chosen *discovery.Description   // has workloads; may be nil
-	taken  *discovery.Description   // what the import has of it in the end; may be nil
-	passed []*discovery.Description // were preferred to it, but have none that can be read
+	chosen *discovery.Description   // the best description with workloads, or nil
+	taken  *discovery.Description   // the description that is finally imported, or nil; see search.join
+	passed []*discovery.Description // ranked above chosen, but without readable workloads
 }
 
 func newSearch(s *Sources, v volume) *search {
@@ -52,7 +52,8 @@ func newSearch(s *Sources, v volume) *search {
 		refused: map[string]error{}, referred: map[string]bool{}, readings: map[*discovery.Description]*reading{}}
 }
 
-// add reads a given file. A directory waits, so that a file that is in it too counts as named.
+// add reads a file that the user gave. A directory is only queued, so that a file given both ways counts as listed
+// individually.
 func (s *search) add(given entry) {
 	if given.mode.IsDir() {
 		s.dirs = append(s.dirs, &root{path: given.path, waiting: [tiers][]entry{{given}}})
@@ -68,6 +69,8 @@ func (s *search) add(given entry) {
 	s.addNamed(given.path, counted{file, s.meter.count})
 }
 
+// addNamed reads a file that the user listed. An unrecognized file is not yet an error, because another file may
+// refer to it, as to an env file.
 func (s *search) addNamed(name string, r io.Reader) {
 	if s.err != nil {
 		return
@@ -103,7 +106,7 @@ func (s *search) run() error {
 		for _, r := range s.dirs {
 			s.scan(r, t)
 		}
-		if s.isAnyChosen() || s.traces != nil || s.isBlocked() {
+		if s.hasFoundSystem() {
 			break
 		}
 	}
@@ -113,17 +116,17 @@ func (s *search) run() error {
 	return s.err
 }
 
-// meter tells how much has been read.
+// meter reports progress in bytes.
 type meter struct {
-	tell        func(done, total int64) // may be nil
-	done, total int64
-	isOpen      bool // a pipe is among the files, so their size is not known
+	tell          func(done, total int64) // may be nil
+	done, total   int64
+	isSizeUnknown bool // a pipe is among the files, so their size is not known
 }
 
 func (m *meter) expect(e entry) {
 	if !e.mode.IsDir() {
 		m.total += e.size
-		m.isOpen = m.isOpen || !e.mode.IsRegular()
+		m.isSizeUnknown = m.isSizeUnknown || !e.mode.IsRegular()
 	}
 }
 
@@ -131,7 +134,7 @@ func (m *meter) count(n int) {
 	m.done += int64(n)
 	switch {
 	case m.tell == nil || n == 0:
-	case m.isOpen:
+	case m.isSizeUnknown:
 		m.tell(m.done, 0)
 	default:
 		m.tell(m.done, max(m.total, m.done)) // a collector may still be writing

@@ -12,14 +12,15 @@ import (
 )
 
 const (
-	// thoroughMax is how many files are searched in full. Of further ones, glanceSize bytes decide whether that is done.
+	// thoroughMax bounds the time spent on a large repository. After this many files, a file is examined only if its
+	// first glanceSize bytes contain a known key.
 	thoroughMax = 2000
 	glanceSize  = 1 << 10
 	// wideHeadSize bytes of UTF-16 or UTF-32 hold a zero, even with a byte order mark.
 	wideHeadSize = 4
 )
 
-// marks are the sorts of keys that a text has.
+// marks is a bit set of the types of keys found in a text.
 type marks uint8
 
 const (
@@ -28,10 +29,11 @@ const (
 	ofKind
 	ofServices
 	ofContainer
-	ofHint     // a key that may come long before those that count
+	ofHint     // not sufficient, but a reason to look beyond the first glanceSize bytes
 	ofDocument // a key at the start of a line that suffices by itself
 )
 
+// suffice reports whether the keys found make a file worth parsing.
 func (m marks) suffice() bool {
 	has := func(all marks) bool { return m&all == all }
 	return has(ofTraces) || has(ofDocument) || has(ofVersion|ofKind) || has(ofServices|ofContainer)
@@ -39,19 +41,22 @@ func (m marks) suffice() bool {
 
 // sniffer tells quickly whether a file is worth parsing. Nearly all files of a repository are not.
 type sniffer struct {
-	head, unpacked [headSize]byte
+	head, unpacked [headSize]byte // buffers, reused for every file
 	gzip           gzip.Reader
-	files          int
+	files          int // the number of files seen by looksForeign
 }
 
-// looksForeign glances at the start of a file, once the repository has turned out to be large.
+// looksForeign reports whether a file can be skipped judging by its first bytes, which is done only after
+// thoroughMax files. If it returns false, r is at the start of the file.
 func (s *sniffer) looksForeign(name string, r io.ReadSeeker) bool {
-	if s.files++; s.files <= thoroughMax || discovery.FormByName(name) != discovery.Manifests {
+	s.files++
+	if s.files <= thoroughMax || discovery.FormByName(name) != discovery.Manifests {
 		return false
 	}
 	n, _ := r.Read(s.head[:glanceSize])
 	head := s.head[:n]
-	hidesKeys := bytes.HasPrefix(head, []byte(gzipMagic)) || n == glanceSize && yamlEndings[ending(name)] && isMostlyComments(head)
+	hasLongHeader := n == glanceSize && yamlEndings[ending(name)] && isMostlyComments(head)
+	hidesKeys := bytes.HasPrefix(head, []byte(gzipMagic)) || hasLongHeader
 	if !hidesKeys && marksOf(head) == 0 {
 		return true
 	}
@@ -63,11 +68,13 @@ func isMostlyComments(text []byte) bool {
 	return 2*(bytes.Count(text, []byte("\n#"))+1) > bytes.Count(text, []byte("\n"))
 }
 
+// isPromising reports whether a file's name or keys suggest traces, manifests or Compose. It is also true after a
+// read error, so that the parser reports the error.
 func (s *sniffer) isPromising(name string, r io.Reader) bool {
 	n, err := r.Read(s.head[:]) // a regular file gives all at once
 	head := s.head[:n]
 	switch {
-	case err != nil && err != io.EOF || discovery.FormByName(name) != discovery.Manifests:
+	case err != nil && err != io.EOF, discovery.FormByName(name) != discovery.Manifests:
 		return true
 	case bytes.HasPrefix(head, []byte(gzipMagic)):
 		return s.isPromisingPacked(io.MultiReader(bytes.NewReader(head), r))
@@ -79,7 +86,7 @@ func (s *sniffer) isPromising(name string, r io.Reader) bool {
 	return marksOf(head).suffice()
 }
 
-// isPromisingPacked leaves it to the reader to say what is wrong with a damaged file.
+// isPromisingPacked is isPromising for a gzip file.
 func (s *sniffer) isPromisingPacked(r io.Reader) bool {
 	if s.gzip.Reset(r) != nil {
 		return true
@@ -91,10 +98,12 @@ func (s *sniffer) isPromisingPacked(r io.Reader) bool {
 		n += more
 	}
 	head := s.unpacked[:n]
-	return err != nil && err != io.EOF || bytes.HasPrefix(head, []byte(gzipMagic)) || marksOf(head).suffice()
+	isDamaged := err != nil && err != io.EOF
+	return isDamaged || bytes.HasPrefix(head, []byte(gzipMagic)) || marksOf(head).suffice()
 }
 
-// marksOf looks only at the words before colons. It may overwrite the text.
+// marksOf finds the known keys in a text without parsing it, by checking the word before each colon. It may
+// overwrite text.
 func marksOf(text []byte) (found marks) {
 	if bytes.IndexByte(text[:min(len(text), wideHeadSize)], 0) >= 0 { // without its zeros, UTF-16 or UTF-32 has the keys in ASCII
 		text = slices.DeleteFunc(text, func(b byte) bool { return b == 0 })
@@ -110,7 +119,7 @@ func marksOf(text []byte) (found marks) {
 	return found
 }
 
-// markOfKey judges the word at the end of a text.
+// markOfKey classifies the last word of a text that precedes a colon.
 func markOfKey(text []byte) marks {
 	end := len(text)
 	for end > 0 && text[end-1] <= '\'' { // white space and quotes

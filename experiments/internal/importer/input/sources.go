@@ -20,31 +20,32 @@ type Sources struct {
 	Spans     spans.Set
 	Manifests manifests.Set
 	Notes     []string // on whole files, sorted; each set has its own notes on their content
-	Choices   []Choice // first the description that was read, then its alternatives; none if the user named it and there is no other
+	Choices   []Choice // the description that was read, then its alternatives; empty if the user left no choice
 	Gaps      []Gap
-	Configs   []appconfig.File // none beside traces
+	Configs   []appconfig.File // empty if there are traces
 
 	HasEnvironment bool // the files that were taken are those of Environment
 
 	project *compose.Project
-	ready   *reading // of all that was read, until a caller gets it; may be nil
+	ready   *reading // the cached result for the first call to Workloads, or nil
 }
 
-// Choice is a sentence on one of several descriptions of a system.
+// Choice tells the user about one of several descriptions of a system, and whether it was read.
 type Choice struct {
 	Text    string `json:"text"`
 	Command string `json:"command,omitempty"` // imports it instead; it must be printed on one line
 }
 
-// Gap is a part of the system's description that was not read, so that an all-clear could be false.
+// Gap is a part of the system's description that was not read. While it is open, a passing check cannot be
+// trusted.
 type Gap struct {
 	Name    string `json:"name"` // a plain word, which no other gap has
 	Text    string `json:"text"`
 	Command string `json:"command,omitempty"` // imports what is missing; it must be printed on one line
 }
 
-// Workloads returns the workloads by name, and notes on what a scenario cannot say.
-// The caller may change them, so only the first gets those that the search has made.
+// Workloads returns the workloads sorted by name, and notes on what was ignored or approximated. The caller may
+// modify them: the search's cached result is returned only once, and later calls rebuild it.
 func (s *Sources) Workloads() ([]workload.Workload, []string) {
 	if r := s.ready; r != nil {
 		s.ready = nil
@@ -63,8 +64,8 @@ func (s *Sources) Read(name string, r io.Reader) error {
 	return search.run()
 }
 
-// ReadPaths adds files, stdin for "-", and what describes the system in directories.
-// If progress is not nil, it is told the bytes as they are stored. Their total is 0 if it is unknown.
+// ReadPaths adds files, standard input for "-", and the system's files in directories. If progress is not nil, it
+// is called with byte counts before decompression. total is 0 if it is unknown.
 func (s *Sources) ReadPaths(paths []string, stdin io.Reader, progress func(done, total int64)) error {
 	d, err := newDisk(paths)
 	if err != nil {
@@ -85,11 +86,11 @@ func (s *Sources) ReadPaths(paths []string, stdin io.Reader, progress func(done,
 	return search.run()
 }
 
-// File is one that the caller has found and opened.
+// File is a file that the caller has already opened.
 type File struct {
 	Reader io.ReadSeeker
 	Path   string
-	Named  bool // by itself, and not by its directory
+	Named  bool // the user selected it individually, not as part of a directory
 }
 
 // ReadFiles is ReadPaths for a program without a file system. Of files with one path, the last counts.
@@ -107,7 +108,7 @@ func (s *Sources) note(text string) {
 	}
 }
 
-// gap records one, and numbers its name if that is taken.
+// gap records a gap unless one has the same text, and numbers its name if that is taken.
 func (s *Sources) gap(g Gap) {
 	name := g.Name
 	for n := 2; slices.ContainsFunc(s.Gaps, func(other Gap) bool { return other.Name == g.Name }); n++ {
@@ -118,5 +119,5 @@ func (s *Sources) gap(g Gap) {
 	}
 }
 
-// IsCompose tells whether the workloads are those of a Compose project.
+// IsCompose reports whether the workloads are those of a Compose project.
 func (s *Sources) IsCompose() bool { return s.project != nil }

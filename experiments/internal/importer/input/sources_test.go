@@ -105,7 +105,7 @@ var refused = [][2]string{
 	{"\x89PNG\r\n\x1a\n\x00\x00", "is binary"},
 	{"\n<!DOCTYPE html><title>502</title>", "a web page"},
 	{"title: Shop\nsystems:\n  web: {kind: service}\n", "a scenario of nines"},
-	{"404 page not found\n", "neither traces"},
+	{"404 page not found\n", "neither JSON traces"},
 	{`{"name": "shop"}`, "no known format"},
 	{packed(deployment)[:100], "gzip file is cut off"},
 	{packed("[" + lines(1, 1) + "]")[:50], "gzip file is cut off"},

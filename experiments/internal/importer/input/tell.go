@@ -10,9 +10,10 @@ import (
 	"nines/sim/words"
 )
 
+// These limits keep the report short.
 const (
 	choicesMax  = 6 // alternatives with a command
-	problemsMax = 3 // that are told in full
+	problemsMax = 3 // problems reported in full
 	tracesMax   = 3 // files that a command names one by one
 )
 
@@ -24,23 +25,29 @@ var formNames = map[discovery.Form]string{
 
 func title(d *discovery.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
 
-// command imports a description in the place of what was taken of one root.
+// command returns the shell command that repeats the import with d in place of what was imported from r.
 func (s *search) command(r *root, d *discovery.Description) string {
 	all := &discovery.Description{}
 	for _, other := range s.roots() {
-		if part := other.taken; other != r && part != nil && !isCompose(part) && !isCompose(d) {
+		part := other.taken
+		if other == r || part == nil {
+			continue
+		}
+		if !isCompose(part) && !isCompose(d) {
 			all.Add(part)
 		}
 	}
 	all.Add(d)
 	paths := s.tracePaths()
-	if r.path != "" && isCompose(d) && s.needsDirectory(d) {
+	isProjectInDirectory := r.path != "" && isCompose(d)
+	if isProjectInDirectory && s.needsDirectory(d) {
 		paths = append(paths, r.path)
 	}
 	return all.Command(paths)
 }
 
-// needsDirectory tells whether a project reads files that are out of reach if only its own are named.
+// needsDirectory reports whether a Compose project refers to files other than its .env. The command must then
+// include the directory, or those files would be outside the given paths.
 func (s *search) needsDirectory(d *discovery.Description) bool {
 	referred := s.referred
 	s.referred = map[string]bool{}
@@ -53,7 +60,8 @@ func (s *search) needsDirectory(d *discovery.Description) bool {
 	return err == nil && len(d.Projects) == 1 && len(s.referred) > 0
 }
 
-// tracePaths names many files of traces by their directories, if these hold nothing else.
+// tracePaths returns the command arguments for the trace files. If there are many, a directory without manifests
+// or Compose files replaces the files in it.
 func (s *search) tracePaths() (paths []string) {
 	mixed := map[string]bool{".": true}
 	for name, f := range s.parsed {
@@ -62,7 +70,9 @@ func (s *search) tracePaths() (paths []string) {
 		}
 	}
 	for _, name := range s.traces {
-		if _, err := s.volume.find(path.Dir(name)); err == nil && len(s.traces) > tracesMax && !mixed[path.Dir(name)] {
+		_, err := s.volume.find(path.Dir(name))
+		isTraceDirectory := err == nil && !mixed[path.Dir(name)]
+		if isTraceDirectory && len(s.traces) > tracesMax {
 			name = path.Dir(name)
 		}
 		if name != stdinName {
@@ -73,7 +83,8 @@ func (s *search) tracePaths() (paths []string) {
 	return slices.Compact(paths)
 }
 
-func (s *search) tellChoices(taken *discovery.Description) {
+// reportChoices records what was read, and the alternatives with the commands that import them.
+func (s *search) reportChoices(taken *discovery.Description) {
 	var others []Choice
 	var more []string
 	for _, r := range s.roots() {
@@ -88,7 +99,8 @@ func (s *search) tellChoices(taken *discovery.Description) {
 	if more != nil {
 		others = append(others, Choice{Text: "Further alternatives: " + shown(more) + "."})
 	}
-	if s.isAnyChosen() && (others != nil || s.named.chosen == nil) {
+	hadChoice := others != nil || s.named.chosen == nil
+	if s.isAnyChosen() && hadChoice {
 		s.Choices = append([]Choice{{Text: "Read " + title(taken) + "."}}, others...)
 	}
 	if s.Profiles != nil && !isCompose(taken) {
@@ -96,7 +108,7 @@ func (s *search) tellChoices(taken *discovery.Description) {
 	}
 }
 
-// alternatives returns the descriptions beside the one that was taken. The best of another form comes first.
+// alternatives returns the descriptions that were not imported, starting with the best one of another form.
 func (r *root) alternatives() []*discovery.Description {
 	isConsidered := func(d *discovery.Description) bool { return d == r.taken || slices.Contains(r.passed, d) }
 	hasOtherForm := func(d *discovery.Description) bool { return r.taken != nil && d.Form != r.taken.Form }
@@ -110,8 +122,9 @@ func (r *root) alternatives() []*discovery.Description {
 	return all
 }
 
-// tellSkipped names what was not read in a few notes.
-func (s *search) tellSkipped() {
+// reportSkipped adds one note for each reason why files were skipped, and a gap if an inaccessible path may belong
+// to the system.
+func (s *search) reportSkipped() {
 	var asides, links, unlisted []string
 	for _, r := range s.dirs {
 		unlisted = append(unlisted, r.Unlisted...)
@@ -134,17 +147,18 @@ func (s *search) tellSkipped() {
 	s.notePaths("skipped as tests, examples, documentation or other projects, unless you name them", asides)
 	s.notePaths("skipped links that lead outside the given paths", links)
 	s.notePaths("skipped manifests that no kustomization lists", unlisted)
-	s.notePaths("skipped what cannot be opened", s.unopened)
+	s.notePaths("skipped paths that cannot be opened", s.unopened)
 	for _, err := range s.damaged[:min(len(s.damaged), problemsMax)] {
 		s.note("skipped a damaged file: " + err.Error())
 	}
 	unread := slices.DeleteFunc(slices.Concat(links, s.unopened), func(name string) bool { return !suggestsSystem(name) })
 	if len(unread) > 0 {
-		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in what cannot be opened or lies outside the given paths: " + shown(unread) + "."})
+		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in files that cannot be opened or lie outside the given paths: " + shown(unread) + "."})
 	}
 }
 
-// notePaths names files of YAML first, because a user would miss those.
+// notePaths adds a note that lists skipped paths. YAML files come first, because the user most likely expected
+// those to be read.
 func (s *search) notePaths(text string, paths []string) {
 	var first, rest []string
 	slices.Sort(paths)

@@ -9,13 +9,15 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// host is a system behind the name of a Service.
+// host is one system that the name of a Service resolves to in a namespace.
 type host struct {
 	namespace string
 	system    *system
 }
 
-var public = regexp.MustCompile(`^[\w-]+\.(com|org|net|io|co|ai|app|cloud|[a-z]{2})$`)
+// internetDomain matches hosts such as stripe.com, which would otherwise be read as the Service "stripe" in the
+// namespace "com".
+var internetDomain = regexp.MustCompile(`^[\w-]+\.(com|org|net|io|co|ai|app|cloud|[a-z]{2})$`)
 
 // resolve returns the systems that a pod in a namespace reaches by a host name.
 func (c *cluster) resolve(name, namespace string) []*system {
@@ -27,6 +29,8 @@ func (c *cluster) resolve(name, namespace string) []*system {
 	return c.lookUp(name, namespace)
 }
 
+// lookUp resolves SERVICE[.NAMESPACE[.svc...]] for a pod in the given namespace. Services in exactly that
+// namespace win. Failing that, a Service matches if its manifest or the caller's has no namespace.
 func (c *cluster) lookUp(name, namespace string) []*system {
 	first, _, _ := strings.Cut(name, ".")
 	if c.hosts[first] == nil {
@@ -43,7 +47,7 @@ func (c *cluster) lookUp(name, namespace string) []*system {
 	for _, h := range c.hosts[first] {
 		if h.namespace == namespace {
 			exact = append(exact, h.system)
-		} else if fits(h.namespace, namespace) && !public.MatchString(name) {
+		} else if mayShareNamespace(h.namespace, namespace) && !internetDomain.MatchString(name) {
 			near = append(near, h.system)
 		}
 	}
@@ -53,7 +57,9 @@ func (c *cluster) lookUp(name, namespace string) []*system {
 	return near
 }
 
-// reach is the workload.Resolver of a system's pods.
+// reach is the workload.Resolver for the pods of s. It tries, in order: a store in the same pod, an operator's
+// Secret, a Service, the host of an Ingress, and a Service without a selector. Returning s itself means that the
+// address is accounted for but is not a call.
 func (s *system) reach(a workload.Address) (found []*workload.Workload, alias string) {
 	if a.IsLocal() && s.hasStoreInPod() {
 		return []*workload.Workload{&s.Workload}, ""
@@ -99,7 +105,8 @@ func (c *cluster) behindIngress(name string) (found []*workload.Workload) {
 	return found
 }
 
-// beyondService follows a Service that selects no pods. It names another host, or has Endpoints of its own.
+// beyondService resolves a Service without a selector, which is an ExternalName or has manually managed Endpoints.
+// The alias is the external host; for Endpoints it is a made-up host that is unique to the Service's name.
 func (s *system) beyondService(host string) (found []*workload.Workload, alias string) {
 	name, namespace := workload.SplitHost(host)
 	if name == "" {

@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -11,7 +12,8 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// findCalls looks for addresses in all that the containers are given.
+// findCalls builds the call graph from the addresses in the containers' configuration. All systems are identified
+// first, because the meaning of an address depends on the role of its target.
 func (c *cluster) findCalls() {
 	for _, s := range c.systems {
 		s.identify()
@@ -19,10 +21,10 @@ func (c *cluster) findCalls() {
 	for _, s := range c.systems {
 		for _, o := range s.members {
 			s.Follow(s.settings(o.pod()), s.reach)
-			s.followInit(o.pod())
+			s.followInitContainers(o.pod())
 			s.missInjected(o)
 		}
-		s.Follow(s.gatekeepers, s.reach)
+		s.Follow(s.authURLs, s.reach)
 	}
 	for _, s := range c.systems {
 		s.missNamesakes()
@@ -37,22 +39,24 @@ func (c *cluster) workloads() (all []*workload.Workload) {
 	return all
 }
 
-// followInit finds what init containers wait for, or migrate.
-func (s *system) followInit(pod *podSpec) {
+// followInitContainers records the dependencies of init containers, such as a database that they wait for or migrate.
+func (s *system) followInitContainers(pod *podSpec) {
 	job := workload.Workload{Program: workload.Program{Role: workload.Job}}
 	for _, c := range pod.InitContainers {
 		job.Follow(s.variables(&c), s.reach)
 	}
 	s.DependsOn = append(s.DependsOn, job.Calls...)
 	s.Outside = append(s.Outside, job.Outside...)
-	if len(s.Calls)+len(s.DependsOn)+len(s.Outside) == 0 { // or else it is probably about one of these
+	// If the system has a known dependency, an unresolved address probably refers to that one.
+	if hasNoDependency := len(s.Calls)+len(s.DependsOn)+len(s.Outside) == 0; hasNoDependency {
 		for _, call := range job.MissingCalls {
 			s.Miss(call)
 		}
 	}
 }
 
-// identify adds the signs that only the whole system has, such as the name of its Deployment.
+// identify determines which program the system runs. It starts from the main container, and falls back on the
+// ports of the system's Services and on the system's name. It also counts Redis Sentinels in the pods.
 func (s *system) identify() {
 	main := s.lead().main().signs()
 	for _, service := range s.services {
@@ -75,10 +79,11 @@ func (s *system) identify() {
 	}
 }
 
-// settings returns the variables, arguments and files of pods, and records the sources that are out of sight.
+// settings returns the environment variables, arguments and mounted files of a pod. A ConfigMap or Secret that is
+// not in the manifests is recorded as a missing call, and the use of an operator's Secret as a call to its store.
 func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 	for _, c := range pod.Containers {
-		if c.Name == "istio-proxy" || c.observes() {
+		if c.Name == "istio-proxy" || c.isTelemetry() {
 			continue
 		}
 		for _, e := range c.Env {
@@ -111,7 +116,7 @@ func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 // certificates matches the names of ConfigMaps and Secrets that hold no settings, such as kube-root-ca.crt.
 var certificates = regexp.MustCompile(`(^|[-.])(ca|certs?|crt|tls|ssl|keystore|truststore|signing)($|[-.])`)
 
-// configMap returns the data of one, with the variables of the main container expanded.
+// configMap returns the entries of the named ConfigMap, with the main container's variables expanded.
 func (s *system) configMap(name string) (all []workload.Setting) {
 	m := s.cluster.find("ConfigMap", s.Namespace, name)
 	if m == nil {
@@ -125,7 +130,7 @@ func (s *system) configMap(name string) (all []workload.Setting) {
 	return all
 }
 
-// secret returns the names of a Secret's keys. Their values are never read.
+// secret returns a setting with an unknown value for each key of the named Secret. Secret values are never read.
 func (s *system) secret(name string) (all []workload.Setting) {
 	if s.callStoreOf(name) {
 		return nil
@@ -144,22 +149,25 @@ func (s *system) secret(name string) (all []workload.Setting) {
 // configuration matches the keys of a Secret that hold more than credentials.
 var configuration = regexp.MustCompile(`conf|settings|(^|[-.])env$|\.(ya?ml|toml|ini|properties)$`)
 
-// mountedSecret is secret for a volume, where a key may be a whole file of settings.
+// mountedSecret is like secret, for a Secret that is mounted as a volume. A key that looks like a configuration
+// file may hide addresses, so it is recorded as a missing call.
 func (s *system) mountedSecret(name string) []workload.Setting {
 	files := s.secret(name)
 	if slices.ContainsFunc(files, func(f workload.Setting) bool { return configuration.MatchString(f.Name) }) {
-		s.Miss(workload.MissingCall{Name: "Secret-" + name, Why: "the Secret " + name + " has a file of settings, and Secrets are not read"})
+		s.Miss(workload.MissingCall{Name: "Secret-" + name, Why: fmt.Sprintf("the Secret %q contains a configuration file, and Secret values are not read", name)})
 	}
 	return files
 }
 
+// missSource records that a ConfigMap or Secret is not in the manifests, unless its name suggests certificates.
 func (s *system) missSource(kind, name string) {
 	if name != "" && !certificates.MatchString(name) {
-		s.Miss(workload.MissingCall{Name: kind + "-" + name, Why: "the " + kind + " " + name + " is not in the files, and may hold addresses"})
+		s.Miss(workload.MissingCall{Name: kind + "-" + name, Why: fmt.Sprintf("the %s %q is not in the files, and may hold addresses", kind, name)})
 	}
 }
 
-// callStoreOf adds the call to an operator's store whose credentials are in a Secret, and tells whether there is one.
+// callStoreOf adds a call to the operator-managed store whose credentials are in the named Secret. It reports
+// whether there is such a store.
 func (s *system) callStoreOf(secret string) bool {
 	store := s.cluster.storeOfSecret(s.Namespace, secret)
 	if store != nil {

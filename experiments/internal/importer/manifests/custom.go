@@ -8,13 +8,13 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// A translator fills in an object of which only the kind and metadata are known. It may return further ones.
-// What it cannot read counts as not given.
+// A translator decodes a resource with its own schema into o, whose Kind and Metadata are already set. It returns
+// any further objects that the resource implies, such as a connection pooler. Invalid fields are treated as unset.
 type translator func(n *yaml.Node, o *object) (more []*object)
 
 type groupKind struct{ group, kind string }
 
-// translators are for the kinds that do not fit the fields of an object.
+// translators lists the resource kinds that cannot be decoded directly into an object.
 var translators = map[groupKind]translator{
 	{"v1", "Node"}:                            readNode,
 	{"v1", "PersistentVolumeClaim"}:           readClaim,
@@ -41,9 +41,10 @@ var translators = map[groupKind]translator{
 	{"redis.redis.opstreelabs.in", "RedisReplication"}:       readOpsTreeRedis,
 }
 
-// other reads an object whose kind is not among kinds. It never fails.
+// other handles a resource that is not listed in kinds: it is translated if possible, and otherwise counted as
+// unread. An unread resource that requests may depend on leaves a placeholder for missUnread.
 func (r *reader) other(n *yaml.Node, k groupKind) {
-	o := &object{Kind: k.kind, Metadata: partsOf[struct{ Metadata metadata }](n).Metadata}
+	o := &object{Kind: k.kind, Metadata: decodeLeniently[struct{ Metadata metadata }](n).Metadata}
 	if !objectName.MatchString(o.Metadata.Namespace) {
 		o.Metadata.Namespace = ""
 	}
@@ -52,7 +53,7 @@ func (r *reader) other(n *yaml.Node, k groupKind) {
 		return
 	}
 	r.unread = append(r.unread, k.String())
-	if k.kind == "Job" && objectName.MatchString(o.Metadata.Name) { // it is no workload, but may migrate a store
+	if k.kind == "Job" && objectName.MatchString(o.Metadata.Name) { // not a workload, but a migration reveals a store's address
 		o.Spec.Controller = specOf[controllerSpec](n)
 		r.objects = append(r.objects, o)
 	}
@@ -61,7 +62,8 @@ func (r *reader) other(n *yaml.Node, k groupKind) {
 	}
 }
 
-func specOf[T any](n *yaml.Node) T { return partsOf[struct{ Spec T }](n).Spec }
+// specOf decodes the spec field of a resource, skipping invalid fields.
+func specOf[T any](n *yaml.Node) T { return decodeLeniently[struct{ Spec T }](n).Spec }
 
 func readNode(n *yaml.Node, o *object) []*object {
 	labels := map[string]string{hostLabel: o.Metadata.Name}
@@ -78,13 +80,13 @@ func readClaim(n *yaml.Node, o *object) []*object {
 
 const knativeService = "KnativeService"
 
-// readKnative takes the fewest pods that the Service has under load.
+// readKnative reads a Knative Service as a Deployment with min-scale replicas, or with one if it scales to zero.
 func readKnative(n *yaml.Node, o *object) []*object {
 	o.Kind, o.Spec.Controller = knativeService, specOf[controllerSpec](n)
 	least := count(1)
 	for _, key := range []string{"autoscaling.knative.dev/min-scale", "autoscaling.knative.dev/minscale"} {
 		if scale, has := o.podMetadata().Annotations.Others[key]; has {
-			least = max(least, partsOf[count](&scale))
+			least = max(least, decodeLeniently[count](&scale))
 		}
 	}
 	labels := o.Metadata.Labels
@@ -95,6 +97,7 @@ func readKnative(n *yaml.Node, o *object) []*object {
 	return nil
 }
 
+// readDeploymentConfig reads an OpenShift DeploymentConfig as a Deployment.
 func readDeploymentConfig(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		Selector *selector
@@ -118,6 +121,7 @@ func readDeploymentConfig(n *yaml.Node, o *object) []*object {
 	return nil
 }
 
+// readRoute reads an OpenShift Route as a Gateway API route with the same backends.
 func readRoute(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		To                reference

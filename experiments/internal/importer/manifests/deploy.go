@@ -8,11 +8,26 @@ import (
 	"time"
 )
 
-var (
-	sleeps = regexp.MustCompile(`\bsleep +(\d{1,9}(?:\.\d{1,3})?)([smh]?)\b`)
-	asks   = regexp.MustCompile(`curl|wget|grpc|http`)
+// Defaults of Kubernetes, which are also the defaults of the scenario's deploy keys.
+const (
+	defaultProbePeriod      count = 10 // seconds
+	defaultProbeTimeout     count = 1  // seconds
+	defaultFailureThreshold count = 3
+	defaultGracePeriod      count = 30  // seconds
+	defaultProgressDeadline count = 600 // seconds
+	defaultToleration             = 5 * time.Minute
 )
 
+// preStopExtension is the extra time that the kubelet grants when a preStop hook outlasts the grace period.
+const preStopExtension = 2 * time.Second
+
+var (
+	sleepCommand = regexp.MustCompile(`\bsleep +(\d{1,9}(?:\.\d{1,3})?)([smh]?)\b`)
+	// requestCommand matches an exec probe that sends a request to the server, as an HTTP probe does.
+	requestCommand = regexp.MustCompile(`curl|wget|grpc|http`)
+)
+
+// deploy builds the system's deploy key: probes, shutdown, rollout, disruption budget and scheduling.
 func (s *system) deploy() *keys {
 	k, main := s.keys(), s.lead().main()
 	s.probe(k, "readiness", main.ReadinessProbe)
@@ -26,26 +41,28 @@ func (s *system) deploy() *keys {
 	return k
 }
 
+// probe writes a readiness, liveness or startup probe, omitting the fields that have no effect on that type of
+// probe.
 func (s *system) probe(deploy *keys, name string, p *probe) {
 	if p == nil {
 		return
 	}
 	k := s.keys()
-	k.time("period", cmp.Or(p.PeriodSeconds, 10).seconds(), 10*time.Second, day)
-	if !p.Action.TCPSocket { // which is answered at once
-		k.time("timeout", cmp.Or(p.TimeoutSeconds, 1).seconds(), time.Second, day)
+	k.time("period", cmp.Or(p.PeriodSeconds, defaultProbePeriod).seconds(), defaultProbePeriod.seconds(), day)
+	if !p.Action.TCPSocket { // a TCP probe completes immediately
+		k.time("timeout", cmp.Or(p.TimeoutSeconds, defaultProbeTimeout).seconds(), defaultProbeTimeout.seconds(), day)
 	}
 	if neverFails := p.Action.TCPSocket && name == "readiness"; !neverFails {
-		k.number("failure-threshold", p.FailureThreshold, 3, 1000)
+		k.number("failure-threshold", p.FailureThreshold, defaultFailureThreshold, thresholdMax)
 	}
 	if name == "readiness" {
-		k.number("success-threshold", p.SuccessThreshold, 1, 1000)
+		k.number("success-threshold", p.SuccessThreshold, 1, thresholdMax)
 	}
 	k.time("initial-delay", p.InitialDelaySeconds.seconds(), 0, day)
 	exec := p.Action.Exec
 	if p.Action.TCPSocket {
 		k.text("probe", "tcp", "")
-	} else if exec != nil && !asks.MatchString(strings.Join(exec.Command, " ")) {
+	} else if exec != nil && !requestCommand.MatchString(strings.Join(exec.Command, " ")) {
 		k.text("probe", "connect", "")
 	}
 	if exec != nil {
@@ -54,19 +71,22 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 	deploy.group(name, "period", k)
 }
 
+// shutdown writes the preStop delay and the termination grace period. The delay always ends before the grace
+// period.
 func (s *system) shutdown(k *keys) {
-	grace, pause := given(s.lead().pod().TerminationGracePeriodSeconds, 30).seconds(), time.Duration(0)
+	grace := valueOr(s.lead().pod().TerminationGracePeriodSeconds, defaultGracePeriod).seconds()
+	var pause time.Duration
 	if hook := s.lead().main().Lifecycle.PreStop; hook != nil {
 		pause = hook.pause()
 		s.noteIf(pause == 0, noKey+"a preStop hook that does not sleep")
 	}
 	if pause > 0 && pause >= min(grace, day) {
 		s.note("the preStop hook takes the whole grace period, so the kubelet cuts it short and adds 2s")
-		pause = min(grace, day-2*time.Second)
-		grace = pause + 2*time.Second
+		pause = min(grace, day-preStopExtension)
+		grace = pause + preStopExtension
 	}
 	k.time("pre-stop", pause, 0, day)
-	k.time("grace", grace, 30*time.Second, day)
+	k.time("grace", grace, defaultGracePeriod.seconds(), day)
 }
 
 // pause returns how long a hook sleeps.
@@ -75,13 +95,15 @@ func (a *action) pause() (d time.Duration) {
 		return a.Sleep.Seconds.seconds()
 	}
 	if a.Exec != nil {
-		if m := sleeps.FindStringSubmatch(strings.Join(a.Exec.Command, " ")); m != nil {
-			d, _ = time.ParseDuration(m[1] + cmp.Or(m[2], "s")) // too long a time counts as none
+		if m := sleepCommand.FindStringSubmatch(strings.Join(a.Exec.Command, " ")); m != nil {
+			d, _ = time.ParseDuration(m[1] + cmp.Or(m[2], "s")) // a duration that overflows counts as 0
 		}
 	}
 	return d
 }
 
+// rollout writes the update strategy. Every strategy is expressed as a rolling update: for example, blue-green is
+// a surge of 100% with no pod unavailable.
 func (s *system) rollout(k *keys) {
 	spec := s.lead().Spec.Controller
 	surge, unavailable := quota{25, "%"}, quota{25, "%"}
@@ -91,13 +113,13 @@ func (s *system) rollout(k *keys) {
 		s.noteIf(spec.UpdateStrategy.Type == "OnDelete", noKey+"the update strategy OnDelete")
 	case spec.Strategy.Type == "Recreate":
 		surge, unavailable = quota{}, quota{100, "%"}
-		s.guess("deploy.max-unavailable", "the nearest to the strategy Recreate")
+		s.guess("deploy.max-unavailable", "approximates the Recreate strategy")
 	case spec.Strategy.BlueGreen != nil:
 		surge, unavailable = quota{100, "%"}, quota{}
 	}
 	s.noteIf(s.lead().Kind == "Rollout", "the steps and analyses of a Rollout are not read: see deploy.canary")
 	if r := cmp.Or(spec.Strategy.RollingUpdate, spec.Strategy.Canary, spec.UpdateStrategy.RollingUpdate); r != nil {
-		surge, unavailable = given(r.MaxSurge, surge), given(r.MaxUnavailable, unavailable)
+		surge, unavailable = valueOr(r.MaxSurge, surge), valueOr(r.MaxUnavailable, unavailable)
 	}
 	if surge.Count == 0 && unavailable.Count == 0 {
 		s.note("maxSurge and maxUnavailable are both 0, so max-unavailable is 1")
@@ -105,15 +127,18 @@ func (s *system) rollout(k *keys) {
 	}
 	k.quota("max-surge", surge, "25%")
 	k.quota("max-unavailable", unavailable, "25%")
-	ready, deadline := within(s, "min-ready", spec.MinReadySeconds.seconds(), 0, day/2), cmp.Or(spec.ProgressDeadlineSeconds, 600).seconds()
+	// min-ready is capped at half a day, so that twice its value is still a valid progress deadline.
+	ready := clamp(s, "min-ready", spec.MinReadySeconds.seconds(), 0, day/2)
+	deadline := cmp.Or(spec.ProgressDeadlineSeconds, defaultProgressDeadline).seconds()
 	if deadline <= ready { // as it may be for a StatefulSet, which has no deadline
 		deadline = 2 * ready
 		s.guess("deploy.progress-deadline", "it must be longer than min-ready")
 	}
 	k.time("min-ready", ready, 0, day)
-	k.time("progress-deadline", deadline, 10*time.Minute, day)
+	k.time("progress-deadline", deadline, defaultProgressDeadline.seconds(), day)
 }
 
+// findBudgets attaches each PodDisruptionBudget to the systems whose pods it selects.
 func (c *cluster) findBudgets() {
 	for _, o := range c.objects["PodDisruptionBudget"] {
 		used := false
@@ -126,6 +151,7 @@ func (c *cluster) findBudgets() {
 	}
 }
 
+// budget writes the system's first PodDisruptionBudget.
 func (s *system) budget(deploy *keys) {
 	if s.budgets == nil {
 		return
@@ -137,8 +163,8 @@ func (s *system) budget(deploy *keys) {
 		k.quota("max-unavailable", *most, "")
 	case least == nil:
 		return
-	case least.Unit == "" && least.Count > s.most():
-		s.note("its PodDisruptionBudget asks for more pods than it has, so min-available is 100%")
+	case least.Unit == "" && least.Count > s.maxPods():
+		s.note("its PodDisruptionBudget requires more pods than the workload has, so min-available is 100%")
 		k.text("min-available", "100%", "")
 	default:
 		k.quota("min-available", *least, "")
@@ -146,19 +172,23 @@ func (s *system) budget(deploy *keys) {
 	deploy.group("budget", "", k)
 }
 
-// toleration writes the longest time that nines takes for a pod that is never replaced.
+// toleration writes how long a pod stays on an unreachable node before it is replaced. A pod that is never
+// replaced automatically gets one day, the maximum of the key.
 func (s *system) toleration(k *keys) {
-	wait := 5 * time.Minute
+	const daySeconds = int64(day / time.Second)
+	wait := defaultToleration
 	for _, t := range s.lead().pod().Tolerations {
-		if (t.Key == "node.kubernetes.io/unreachable" || t.Key == "" && t.Operator == "Exists") && cmp.Or(t.Effect, "NoExecute") == "NoExecute" {
-			wait = count(max(0, min(given(t.TolerationSeconds, 86400), 86400))).seconds()
+		coversUnreachable := t.Key == "node.kubernetes.io/unreachable" || t.Key == "" && t.Operator == "Exists"
+		if coversUnreachable && cmp.Or(t.Effect, "NoExecute") == "NoExecute" {
+			wait = count(max(0, min(valueOr(t.TolerationSeconds, daySeconds), daySeconds))).seconds()
 			break
 		}
 	}
 	staysPut := slices.Contains([]string{"StatefulSet", "DaemonSet", "Pod"}, s.lead().Kind)
-	if wait == day || staysPut || s.keepsDataOnNode() {
+	isNeverReplaced := wait == day || staysPut || s.keepsDataOnNode()
+	if isNeverReplaced {
 		wait = day
-		s.guess("deploy.toleration", "its pods stay on a silent machine until somebody steps in")
+		s.guess("deploy.toleration", "its pods stay on an unreachable node until someone intervenes")
 	}
-	k.time("toleration", wait, 5*time.Minute, day)
+	k.time("toleration", wait, defaultToleration, day)
 }

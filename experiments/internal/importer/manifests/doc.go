@@ -1,5 +1,4 @@
-// Package manifests reads the manifests of Kubernetes and Istio, and says what they tell of
-// each system in the keys of a scenario.
+// Package manifests translates Kubernetes and Istio manifests into workloads and their scenario keys.
 //
 // # The idea
 //
@@ -12,27 +11,27 @@
 //	                                         ├─ Istio's rules         ─▶ Keys, Policy
 //	                                         └─ variables, arguments  ─▶ Calls
 //
-// A key is written only if it differs from the default of nines. A value beyond the range of
-// its key becomes the nearest one within. That gets a note, and so does a setting that bears on
-// availability and has no key.
+// A key is written only if it differs from the default in nines. A value outside the key's range is
+// clamped. The user gets a note about each clamped value, and about each setting that affects
+// availability but has no scenario key.
 //
-// An object that names no namespace fits every namespace, because that is chosen when it is applied.
+// An object without a namespace matches every namespace, because kubectl chooses one when applying it.
 //
 // # Operators
 //
 // A translator turns a custom resource into the pods, Services and Secrets that its operator would
-// make. It takes a wrong value as not given. Any other resource that may be a store or a workload
-// becomes a missing call.
+// create. Invalid fields are treated as unset. Any other resource that may be a store or a workload
+// becomes a [workload.MissingCall].
 //
 // # Nodes
 //
 // Workloads that select the same nodes share a pool. Pools whose nodes overlap count as separate. A
-// workload that says nothing of nodes has a machine for each pod, unless the set has Node objects.
+// workload without placement rules gets a machine for each pod, unless the set has Node objects.
 //
 // # Privacy
 //
 // Of a Secret only its name and the names of its keys are read. Variables, arguments and ConfigMaps
-// are searched for addresses and for a store's number of copies. Nothing else of their values leaves
+// are searched for addresses and for a store's replication settings. Nothing else of their values leaves
 // the package. Errors name a file and a line, and quote nothing.
 //
 // # Sources

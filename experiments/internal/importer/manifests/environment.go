@@ -9,10 +9,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// ownNamespace stands for that of a pod whose manifest names none.
+// ownNamespace is a placeholder in host names for the namespace of a pod whose manifest does not set one.
 const ownNamespace = "own--namespace"
 
-// operatorHost, with the name of an operator's Secret, stands for the address in it.
+// operatorHost, followed by the name of an operator's Secret, is a placeholder for the address in that Secret.
 const operatorHost = "host--in--"
 
 var (
@@ -26,7 +26,7 @@ var (
 type environment struct {
 	system    *system
 	container *container
-	values    map[string]string // of those under env that the manifests give
+	values    map[string]string // the expanded values of the container's env entries
 }
 
 // environment expands the variables of a container in their order, as each sees only those before it.
@@ -46,7 +46,7 @@ func (s *system) environment(c *container) environment {
 	return env
 }
 
-// variables returns those that a container has by name, and its arguments.
+// variables returns a container's env entries, followed by its command line as one unnamed setting.
 func (s *system) variables(c *container) (all []workload.Setting) {
 	env := s.environment(c)
 	for _, e := range c.Env {

@@ -8,6 +8,16 @@ import (
 	"time"
 )
 
+// Defaults of Istio's outlierDetection.
+const (
+	defaultConsecutiveErrors = 5
+	defaultEjectionTime      = 30 * time.Second
+	defaultEjectionInterval  = 10 * time.Second
+	defaultEjectionPercent   = 10
+	defaultMaxEjectionTime   = 5 * time.Minute // Envoy's max_ejection_time
+)
+
+// balances maps Istio's simple load balancer names to values of the balance key.
 var balances = map[string]string{"ROUND_ROBIN": "round-robin", "RANDOM": "random", "PASSTHROUGH": "random"}
 
 // findRules gives each system the routes that lead to it, and its DestinationRule.
@@ -18,7 +28,8 @@ func (c *cluster) findRules() {
 		for _, r := range slices.Concat(spec.HTTP, spec.TCP, spec.TLS) {
 			for _, to := range r.Route {
 				for _, s := range c.resolve(to.Destination.Host, o.Metadata.Namespace) {
-					if used = true; outer {
+					used = true
+					if outer {
 						s.outerRoutes, s.Exposed = append(s.outerRoutes, r), true
 					}
 					if len(spec.Gateways) == 0 || slices.Contains(spec.Gateways, "mesh") {
@@ -38,41 +49,47 @@ func (c *cluster) findRules() {
 			})
 		}
 		for _, s := range targets {
-			if s.rule == nil || o.precision() > s.rule.precision() {
+			if s.rule == nil || o.specificity() > s.rule.specificity() {
 				s.rule = o
 			} else {
-				s.noteIf(o.precision() == s.rule.precision(), "it has several DestinationRules, and only the first is read")
+				s.noteIf(o.specificity() == s.rule.specificity(), "it has several DestinationRules, and only the first is read")
 			}
 		}
 		c.noteUnused(o, len(targets) > 0)
 	}
 }
 
-// precision ranks DestinationRules: a host's own comes before the longest wildcard.
-func (o *object) precision() int {
+// specificity ranks DestinationRules by how specific their host is. An exact host beats every wildcard, and a longer
+// wildcard beats a shorter one.
+func (o *object) specificity() int {
 	if host := o.Spec.Istio.Host; strings.HasPrefix(host, "*") {
 		return len(host)
 	}
 	return math.MaxInt
 }
 
-// mesh writes what the sidecars of its callers do. It does not use proxy: envoy, because Istio
-// turns off Envoy's time-out of a route, its ejection and its panic.
+// mesh translates the Istio rules for traffic to s, which its callers' sidecars apply. Load balancing and ejection
+// go into k, the keys of the system. Timeouts, retries and connection limits go into policy, the keys of each call
+// to it.
+//
+// It does not write "proxy: envoy", because Istio disables Envoy's default route timeout, ejection and panic
+// threshold.
 func (s *system) mesh(k, policy *keys) {
-	if s.rule == nil && s.routes == nil && s.outerRoutes == nil && !s.injected() {
+	hasRules := s.rule != nil || s.routes != nil || s.outerRoutes != nil
+	if !hasRules && !s.injected() {
 		return
 	}
-	rule, r := given(s.rule, object{}).Spec.Istio, s.route(s.routes)
+	rule, r := valueOr(s.rule, object{}).Spec.Istio, s.route(s.routes)
 	traffic := rule.TrafficPolicy
 	balance := cmp.Or(balances[traffic.LoadBalancer.Simple], "two-choices-with-replacement") // Envoy's least request
 	if traffic.LoadBalancer.ConsistentHash {
 		balance = "ip-hash"
-		s.guess("balance", "the nearest to consistentHash")
+		s.guess("balance", "approximates consistentHash")
 	}
 	k.text("balancer", "caller", "")
 	k.text("balance", balance, "round-robin")
-	// Istio retries a failed connection by default, and at another pod, which retry would not do.
-	tries := given(r.Retries, retries{})
+	// By default Istio retries a failed connection on another pod. That is redispatch in a scenario, not retry.
+	tries := valueOr(r.Retries, retries{})
 	on := s.retried(tries)
 	if r.Retries == nil || slices.Contains(on, "connect") {
 		k.text("redispatch", "true", "")
@@ -88,13 +105,13 @@ func (s *system) mesh(k, policy *keys) {
 	s.gateway(traffic)
 }
 
-// gateway writes what the routes of a gateway do with requests from outside.
+// gateway sets the timeouts, retries and connection limits that an Istio gateway applies to external requests.
 func (s *system) gateway(traffic trafficPolicy) {
 	if s.outerRoutes == nil {
 		return
 	}
 	policy, r := s.keys(), s.route(s.outerRoutes)
-	tries := given(r.Retries, retries{})
+	tries := valueOr(r.Retries, retries{})
 	policy.time("deadline", r.Timeout.Duration, 0, day)
 	if on := s.retried(tries); len(on) > 0 {
 		policy.time("timeout", tries.PerTryTimeout.Duration, 0, day)
@@ -104,15 +121,18 @@ func (s *system) gateway(traffic trafficPolicy) {
 	s.Gateway = policy.entries
 }
 
-// eject writes outlierDetection. If calls are timed, the sidecar is the caller that hangs up.
+// eject translates outlierDetection into the eject key. timed means that the route has a timeout. The sidecar then
+// abandons slow requests itself, so those ("hang-up") count as errors too.
 func (s *system) eject(outer *keys, d *outliers, timed bool) {
 	if d == nil {
 		return
 	}
-	errors, on := given(d.Consecutive5xxErrors, 5), []string{"connect", "reset", "timeout", "error"}
-	s.noteIf(bool(d.ConsecutiveErrors || d.SplitExternalLocalOriginErrors) || errors > 0 && d.ConsecutiveGatewayErrors > 0, "of the counts of errors in its outlierDetection, only one is read")
+	errors := valueOr(d.Consecutive5xxErrors, defaultConsecutiveErrors)
+	on := []string{"connect", "reset", "timeout", "error"}
+	hasSeveralThresholds := bool(d.ConsecutiveErrors || d.SplitExternalLocalOriginErrors) || errors > 0 && d.ConsecutiveGatewayErrors > 0
+	s.noteIf(hasSeveralThresholds, "its outlierDetection has several error thresholds, and only one is read")
 	if errors == 0 {
-		errors, on = d.ConsecutiveGatewayErrors, on[:3]
+		errors, on = d.ConsecutiveGatewayErrors, on[:3] // gateway errors exclude application errors
 	}
 	if errors == 0 {
 		return
@@ -120,29 +140,38 @@ func (s *system) eject(outer *keys, d *outliers, timed bool) {
 	if timed {
 		on = append(on, "hang-up")
 	}
-	k, base, most := s.keys(), min(cmp.Or(d.BaseEjectionTime.Duration, 30*time.Second), 10*day), cmp.Or(d.MaxEjectionPercent, 10)
-	k.number("errors", errors, 5, 1000)
-	if len(on) < 5 {
+	k := s.keys()
+	base := min(cmp.Or(d.BaseEjectionTime.Duration, defaultEjectionTime), 10*day) // capped so that 10*base cannot overflow
+	most := cmp.Or(d.MaxEjectionPercent, defaultEjectionPercent)
+	k.number("errors", errors, defaultConsecutiveErrors, thresholdMax)
+	const allFailures = 5 // the default of "on" includes every type of failure
+	if len(on) < allFailures {
 		k.list("on", on...)
 	}
-	k.time("for", base, 30*time.Second, day)
-	k.time("interval", cmp.Or(d.Interval.Duration, 10*time.Second), base/3, day)
-	k.time("longest", max(base, 5*time.Minute), 10*base, day)
-	k.percent("most", most, 10, 100)
+	k.time("for", base, defaultEjectionTime, day)
+	// In a scenario, the defaults of "interval" and "longest" are derived from "for".
+	k.time("interval", cmp.Or(d.Interval.Duration, defaultEjectionInterval), base/3, day)
+	k.time("longest", max(base, defaultMaxEjectionTime), 10*base, day)
+	k.percent("most", most, defaultEjectionPercent, 100)
 	if most < 100 {
 		k.text("strict", "true", "")
 	}
 	k.percent("panic", d.MinHealthPercent, 0, 100)
-	s.noteIf(most*s.most() < 100, "its outlierDetection ejects nothing, because one pod is more than maxEjectionPercent")
+	s.noteIf(most*s.maxPods() < 100, "its outlierDetection ejects nothing, because one pod is more than maxEjectionPercent")
 	outer.group("eject", "errors", k)
 }
 
+// noteRule reports the fields of a DestinationRule that the import ignores.
 func (s *system) noteRule(rule istioSpec) {
 	traffic := rule.TrafficPolicy
 	balancer, pool := traffic.LoadBalancer, traffic.ConnectionPool
 	for what, is := range map[string]present{
-		"portLevelSettings": traffic.PortLevelSettings, "localityLbSetting": balancer.LocalityLbSetting, "warmup": balancer.Warmup || balancer.WarmupDurationSecs,
-		"connectTimeout": pool.TCP.ConnectTimeout, "maxRetries": pool.HTTP.MaxRetries, "maxRequestsPerConnection": pool.HTTP.MaxRequestsPerConnection,
+		"portLevelSettings":        traffic.PortLevelSettings,
+		"localityLbSetting":        balancer.LocalityLbSetting,
+		"warmup":                   balancer.Warmup || balancer.WarmupDurationSecs,
+		"connectTimeout":           pool.TCP.ConnectTimeout,
+		"maxRetries":               pool.HTTP.MaxRetries,
+		"maxRequestsPerConnection": pool.HTTP.MaxRequestsPerConnection,
 	} {
 		s.noteIf(bool(is), "Istio's "+what+" is not read")
 	}

@@ -13,27 +13,27 @@ import (
 	"nines/sim/words"
 )
 
-// cluster is a set while its objects are joined.
+// cluster is the working state of one call to WorkloadsIn, which resolves the references between a Set's objects.
 type cluster struct {
-	objects  map[string][]*object // by kind, each sorted
-	named    map[[2]string][]*object
+	objects  map[string][]*object    // by kind, each sorted
+	named    map[[2]string][]*object // by kind and name; one object per namespace
 	systems  []*system
-	selected map[*object][]*system // by a Service
-	hosts    map[string][]host
-	subjects map[string][]string // of each note
-	unread   map[string]int      // by kind
+	selected map[*object][]*system // the systems that each Service selects
+	hosts    map[string][]host     // by Service name
+	subjects map[string][]string   // for each note's text, the systems or objects that it applies to
+	unread   map[string]int        // the number of ignored objects of each kind
 
-	followed       map[*object]bool // the Services without pods whose address a workload has
-	absentBackends []string         // of routes
+	followed       map[*object]bool // the Services without a selector that some workload calls
+	absentBackends []string         // backends of routes that resolve to no pods
 }
 
-// Workloads returns the workloads by name, and notes on what a scenario cannot say. Neither
-// depends on the order in which files and documents were read.
+// Workloads returns the workloads sorted by name, and notes on what was ignored or approximated. The result does
+// not depend on the order in which files and documents were read.
 func (s *Set) Workloads() ([]workload.Workload, []string) {
 	return s.WorkloadsIn(environments.Choice{})
 }
 
-// WorkloadsIn is Workloads without what only the environments that are left out need.
+// WorkloadsIn is like Workloads, but omits the workloads that only the excluded environments need.
 func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
 		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, followed: map[*object]bool{}}
@@ -54,12 +54,12 @@ func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, 
 	c.findSidecars()
 	var kept []*system
 	for _, s := range c.systems {
-		if s.lead().main().observes() {
-			s.note("left out, because requests do not depend on telemetry")
+		if s.lead().main().isTelemetry() {
+			s.note("excluded, because requests do not depend on telemetry")
 			continue
 		}
 		s.countMachines()
-		s.dropStrangers()
+		s.collapseUnreplicated()
 		s.findZones()
 		kept = append(kept, s)
 	}
@@ -71,8 +71,8 @@ func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, 
 	return all, c.notes()
 }
 
-// index sorts the objects. Of several with one name it takes the longest, because a patch is
-// shorter than its base.
+// index fills c.objects and c.named in a deterministic order. If an object is defined more than once, the longest
+// definition wins, because a patch is usually shorter than its base.
 func (c *cluster) index(objects []*object) {
 	same, texts := map[string][]*object{}, map[*object]string{}
 	for _, o := range objects {
@@ -92,7 +92,7 @@ func (c *cluster) index(objects []*object) {
 	}
 }
 
-// text returns all that was read of an object, and keeps it for the next comparison.
+// text serializes an object for comparison. known caches the results.
 func (o *object) text(known map[*object]string) string {
 	if known[o] == "" {
 		text, _ := json.Marshal(o) // it has only plain values
@@ -101,22 +101,23 @@ func (o *object) text(known map[*object]string) string {
 	return known[o]
 }
 
-// fits tells whether two namespaces may be the same.
-func fits(a, b string) bool { return a == b || a == "" || b == "" }
+// mayShareNamespace reports whether two namespaces are equal, or could be because one is unset.
+func mayShareNamespace(a, b string) bool { return a == b || a == "" || b == "" }
 
-// find returns an object, or nil. One that names the namespace is better than one that names none.
+// find returns the named object, or nil. An exact match of the namespace is preferred to an unset namespace.
 func (c *cluster) find(kind, namespace, name string) (found *object) {
 	for _, o := range c.named[[2]string{kind, name}] {
-		if o.Metadata.Namespace == namespace || found == nil && fits(o.Metadata.Namespace, namespace) {
+		isBetter := o.Metadata.Namespace == namespace || found == nil && mayShareNamespace(o.Metadata.Namespace, namespace)
+		if isBetter {
 			found = o
 		}
 	}
 	return found
 }
 
-// selects tells whether the selector of an object matches the pods of another.
+// selects reports whether the selector of an object matches the pods of another.
 func (o *object) selects(other *object) bool {
-	return fits(o.Metadata.Namespace, other.Metadata.Namespace) && o.Spec.Selector.matches(other.labels())
+	return mayShareNamespace(o.Metadata.Namespace, other.Metadata.Namespace) && o.Spec.Selector.matches(other.labels())
 }
 
 // expose marks the systems that requests reach from outside.
@@ -134,19 +135,21 @@ func (c *cluster) expose() {
 			for _, to := range c.backends(o) {
 				behind := c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace))
 				_, isAction := o.Metadata.Annotations.Others["alb.ingress.kubernetes.io/actions."+to.Name] // such as a redirect
-				if behind == nil && !isAction && objectName.MatchString(to.Name) {
+				isAbsent := behind == nil && !isAction && objectName.MatchString(to.Name)
+				if isAbsent {
 					c.absentBackends = append(c.absentBackends, to.Name)
 				}
 				for _, s := range behind {
 					s.Exposed = s.Exposed || outer
-					s.gatekeepers = append(s.gatekeepers, o.gatekeepers()...)
+					s.authURLs = append(s.authURLs, o.authURLs()...)
 				}
 			}
 		}
 	}
 }
 
-func (o *object) gatekeepers() []workload.Setting {
+// authURLs returns the address of the external authentication service that an Ingress calls before each request.
+func (o *object) authURLs() []workload.Setting {
 	address, has := o.Metadata.Annotations.Others["nginx.ingress.kubernetes.io/auth-url"]
 	if !has {
 		return nil
@@ -154,6 +157,8 @@ func (o *object) gatekeepers() []workload.Setting {
 	return []workload.Setting{{Name: "auth-url", Value: address.Value}}
 }
 
+// backends returns the Services that an Ingress or route forwards to, and notes the route settings that are
+// ignored.
 func (c *cluster) backends(o *object) (all []reference) {
 	backends := []backend{o.Spec.Routes.Backend, o.Spec.Routes.DefaultBackend}
 	for _, rule := range o.Spec.Routes.Rules {
@@ -161,8 +166,9 @@ func (c *cluster) backends(o *object) (all []reference) {
 		for _, path := range rule.HTTP.Paths {
 			backends = append(backends, path.Backend)
 		}
-		if bool(rule.Timeouts || rule.Retry) || len(rule.BackendRefs) > 1 {
-			c.note(o.Kind+" "+o.Metadata.Name, "its time-outs, retries and weights are not read")
+		hasPolicy := bool(rule.Timeouts || rule.Retry) || len(rule.BackendRefs) > 1
+		if hasPolicy {
+			c.note(o.Kind+" "+o.Metadata.Name, "its timeouts, retries and weights are not read")
 		}
 	}
 	for _, b := range backends {
@@ -171,21 +177,23 @@ func (c *cluster) backends(o *object) (all []reference) {
 	return all
 }
 
+// noKey starts a note about a setting that a scenario cannot express.
 const noKey = "nines has no key for "
 
 func (c *cluster) note(subject, text string) { c.subjects[text] = append(c.subjects[text], subject) }
 
 func (c *cluster) noteUnused(o *object, used bool) {
 	if !used {
-		c.note(o.Kind+" "+o.Metadata.Name, "left out, because its target is not in the manifests")
+		c.note(o.Kind+" "+o.Metadata.Name, "ignored, because its target is not in the manifests")
 	}
 }
 
-// notes says each thing once, with all that it is about.
+// notes returns each distinct note once, prefixed with its subjects, followed by a count of the unread objects.
 func (c *cluster) notes() (all []string) {
+	const subjectsShown = 3 // keeps a note short; the rest are counted
 	for text, subjects := range c.subjects {
 		slices.Sort(subjects)
-		all = append(all, words.Some(slices.Compact(subjects), 3)+": "+text)
+		all = append(all, words.Some(slices.Compact(subjects), subjectsShown)+": "+text)
 	}
 	slices.Sort(all)
 	var counts []string

@@ -23,8 +23,8 @@ func TestSystems(t *testing.T) {
 		{"owned pods", web + manifest("Pod", "web-1"+owned, "spec: {containers: [{}]}") + manifest("ReplicaSet", "web-2"+owned, "spec: {template: {metadata: {labels: {app: web}}}}"), "web 1 []", ""},
 		{"pods of others", manifest("Pod", "job-1"+owned, "spec: {containers: [{}]}") + manifest("Job", "a", "") + manifest("Job", "b", "") + "--- text", "", "not read: 2 Jobs, 1 Pod and 1 unknown document"},
 		{"a patch", app{spec: "replicas: 2"}.String() + manifest("Deployment", "web", "spec: {replicas: 9}"), "web 2 []", "Deployment web: defined more than once"},
-		{"telemetry", served(app{name: "traces", container: "image: 'otel/opentelemetry-collector-contrib:1'"}), "", "traces: left out"},
-		{"a lone Service", serviceOf("db", "", "type: ExternalName"), "", "Service db: left out"},
+		{"telemetry", served(app{name: "traces", container: "image: 'otel/opentelemetry-collector-contrib:1'"}), "", "traces: excluded"},
+		{"a lone Service", serviceOf("db", "", "type: ExternalName"), "", "Service db: ignored"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			all, notes := read(t, c.text)

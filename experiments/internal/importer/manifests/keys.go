@@ -9,14 +9,18 @@ import (
 	"nines/sim"
 )
 
+// Upper limits of scenario keys.
 const (
-	day     = 24 * time.Hour
-	podsMax = 1000
+	day          = 24 * time.Hour // most durations
+	podsMax      = 1000
+	thresholdMax = 1000    // counts of probes, errors and retries
+	permitsMax   = 100_000 // permits and queue of a bulkhead
 )
 
-// keys builds a map of a scenario. It leaves out defaults, and keeps values within their ranges.
+// keys builds a YAML map of scenario keys. Its methods omit a value that equals the key's default (the parameter
+// byDefault), and clamp it to the key's maximum (the parameter most).
 type keys struct {
-	of      *system
+	of      *system // receives the notes about clamped values
 	entries []document.Entry
 }
 
@@ -26,8 +30,8 @@ func (k *keys) put(key string, value *document.Node) {
 	k.entries = append(k.entries, document.NewEntry(key, value))
 }
 
-func (k *keys) text(key, value, usual string) {
-	if value != usual {
+func (k *keys) text(key, value, byDefault string) {
+	if value != byDefault {
 		k.put(key, document.NewText(value))
 	}
 }
@@ -40,32 +44,36 @@ func (k *keys) list(key string, words ...string) {
 	k.put(key, document.NewList(items...))
 }
 
-// number writes a count from 1 on. As in Kubernetes and Istio, 0 stands for the default.
-func (k *keys) number(key string, value, usual, most count) {
-	if value > 0 && value != usual {
-		k.text(key, fmt.Sprint(within(k.of, key, value, 1, most)), "")
+// number writes a positive count. As in Kubernetes and Istio, 0 means the default.
+func (k *keys) number(key string, value, byDefault, most count) {
+	if value > 0 && value != byDefault {
+		k.text(key, fmt.Sprint(clamp(k.of, key, value, 1, most)), "")
 	}
 }
 
-func (k *keys) percent(key string, value, usual, most count) {
-	k.text(key, fmt.Sprint(within(k.of, key, value, min(usual, 1), most), "%"), fmt.Sprint(usual, "%"))
+// percent writes a percentage. It is at least 1%, unless the key's default is 0%.
+func (k *keys) percent(key string, value, byDefault, most count) {
+	k.text(key, fmt.Sprint(clamp(k.of, key, value, min(byDefault, 1), most), "%"), fmt.Sprint(byDefault, "%"))
 }
 
-func (k *keys) time(key string, value, usual, most time.Duration) {
-	if value != usual {
-		k.text(key, sim.FormatDuration(within(k.of, key, value, min(value, 1)*time.Millisecond, most)), "")
+// time writes a duration. A positive duration is at least 1ms.
+func (k *keys) time(key string, value, byDefault, most time.Duration) {
+	if value != byDefault {
+		least := min(value, 1) * time.Millisecond
+		k.text(key, sim.FormatDuration(clamp(k.of, key, value, least, most)), "")
 	}
 }
 
-func (k *keys) quota(key string, q quota, usual string) {
+func (k *keys) quota(key string, q quota, byDefault string) {
 	most := count(podsMax)
 	if q.Unit != "" {
 		most = 100
 	}
-	k.text(key, fmt.Sprint(within(k.of, key, q.Count, 0, most), q.Unit), usual)
+	k.text(key, fmt.Sprint(clamp(k.of, key, q.Count, 0, most), q.Unit), byDefault)
 }
 
-// group writes a map, or only the value of its short key if it has no other.
+// group writes inner as a nested map. If its only key is short, it uses the shorthand: "retry: 3" instead of
+// "retry: {times: 3}".
 func (k *keys) group(key, short string, inner *keys) {
 	if e := inner.entries; len(e) == 1 && e[0].Key.Text == short {
 		k.put(key, e[0].Value)
@@ -74,8 +82,8 @@ func (k *keys) group(key, short string, inner *keys) {
 	}
 }
 
-// within returns the nearest value that a key takes, with a note if that is another.
-func within[T cmp.Ordered](s *system, key string, value, least, most T) T {
-	s.noteIf(value < least || value > most, key+" is beyond the range of nines, and has the nearest value within it")
+// clamp limits a value to [least, most], and adds a note to s if that changes it.
+func clamp[T cmp.Ordered](s *system, key string, value, least, most T) T {
+	s.noteIf(value < least || value > most, key+" is beyond the range that nines accepts, so the nearest valid value is used")
 	return max(least, min(value, most))
 }

@@ -6,32 +6,35 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// Files often hold placeholders such as ${PORT}. These types take what they cannot read as not given.
+// Manifests often contain placeholders such as ${PORT}. The types in this file treat an invalid value as unset.
 
 // lenient keeps the parts of a value that can be read.
 type lenient[T any] struct{ Value T }
 
 func (l *lenient[T]) UnmarshalYAML(n *yaml.Node) error {
-	l.Value = partsOf[T](n)
+	l.Value = decodeLeniently[T](n)
 	return nil
 }
 
-func partsOf[T any](n *yaml.Node) (value T) {
+// decodeLeniently decodes n into a T, leaving invalid fields at their zero values.
+func decodeLeniently[T any](n *yaml.Node) (value T) {
 	_ = load(n, &value) // the library goes on after a wrong field
 	return value
 }
 
+// lenientList is a list whose items are decoded leniently.
 type lenientList[T any] []T
 
 func (l *lenientList[T]) UnmarshalYAML(n *yaml.Node) error {
 	var items []lenient[T]
-	_ = load(n, &items) // what is no list has no items
+	_ = load(n, &items) // anything but a list yields no items
 	for _, item := range items {
 		*l = append(*l, item.Value)
 	}
 	return nil
 }
 
+// lenientText is the text of a scalar, or "" for a map or list.
 type lenientText string
 
 func (t *lenientText) UnmarshalYAML(n *yaml.Node) error {
@@ -39,7 +42,7 @@ func (t *lenientText) UnmarshalYAML(n *yaml.Node) error {
 	return nil
 }
 
-// portNumber is 0 for the name of a port.
+// portNumber is a numeric port, or 0 for a named port.
 type portNumber int
 
 func (p *portNumber) UnmarshalYAML(n *yaml.Node) error {

@@ -1,13 +1,14 @@
 package manifests
 
 import (
+	"fmt"
 	"slices"
 
 	"nines/experiments/internal/importer/workload"
 )
 
-// Manifests often leave their namespace to kubectl, so an address in any namespace may mean them.
-// But a system is only in one.
+// A manifest without a namespace matches an address in any namespace, but it is deployed to only one. If callers
+// use both db.orders and db.billing, one of the two databases is missing from the files. This file detects that.
 
 // mention is the namespace in which a caller expects a system. It is "" for the caller's own, if that has no name.
 type mention struct {
@@ -15,29 +16,34 @@ type mention struct {
 	namespace string
 }
 
+// mention records the namespace in which s addresses callee, if callee's manifest does not set one.
 func (s *system) mention(callee *system, namespace string) {
 	if namespace == "default" {
 		namespace = ""
 	}
-	if m := (mention{s, namespace}); callee.Namespace == "" && callee != s && !slices.Contains(callee.mentions, m) {
+	m := mention{s, namespace}
+	isAmbiguous := callee.Namespace == "" && callee != s
+	if isAmbiguous && !slices.Contains(callee.mentions, m) {
 		callee.mentions = append(callee.mentions, m)
 	}
 }
 
-// contradicts tells whether two mentions are probably of two systems. One caller would spell one host in one way.
+// contradicts reports whether two mentions probably refer to different systems: they name different namespaces, or
+// the same caller uses the host both with and without a namespace.
 func (m mention) contradicts(other mention) bool {
 	return m.namespace != other.namespace && (other.namespace != "" || m.caller == other.caller)
 }
 
-// missNamesakes asks about the addresses that may mean a system of the same name in another namespace.
+// missNamesakes records a missing call for each caller that may mean a system of the same name in another
+// namespace.
 func (s *system) missNamesakes() {
 	for _, m := range s.mentions {
 		switch {
 		case m.namespace == "":
 		case slices.ContainsFunc(s.mentions, m.contradicts):
-			m.caller.Miss(workload.MissingCall{Name: "another-" + s.Name, Why: "the files have one " + s.Name + ", but it is called in two namespaces"})
+			m.caller.Miss(workload.MissingCall{Name: "another-" + s.Name, Why: fmt.Sprintf("the files define %q once, but it is called in two namespaces", s.Name)})
 		case m.namespace != m.caller.Namespace:
-			s.note("it names no namespace, and is taken to be in the one that its callers name")
+			s.note("its manifest sets no namespace, so the namespace in its callers' addresses is assumed")
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
-// keepEnvironment drops what only the other environments need. The systems have their names by now,
-// so those do not depend on the choice.
+// keepEnvironment removes the systems, objects and notes that only the excluded environments need. It runs after
+// naming, so a system has the same name whichever environment is chosen.
 func (c *cluster) keepEnvironment(choice environments.Choice) {
 	if choice.Left == nil {
 		return
@@ -33,7 +33,8 @@ func (c *cluster) keepEnvironment(choice environments.Choice) {
 	maps.DeleteFunc(c.subjects, func(_ string, subjects []string) bool { return len(subjects) == 0 })
 }
 
-// unneeded returns the systems of the other environments to which no call leads, by name.
+// unneeded returns, by name, the systems of excluded environments that no kept system calls, directly or
+// indirectly.
 func (c *cluster) unneeded(choice environments.Choice) map[string]*system {
 	others := map[string]*system{}
 	var needed []*system
@@ -55,7 +56,8 @@ func (c *cluster) unneeded(choice environments.Choice) map[string]*system {
 	return others
 }
 
-// servesBoth tells that a shared system, such as a gateway, also calls the callee's copy in the taken environment.
+// servesBoth reports whether s is shared between environments, like a gateway, and also calls callee's counterpart
+// in the chosen environment. Its call to callee is then no reason to keep callee.
 func (s *system) servesBoth(callee *system, choice environments.Choice) bool {
 	isCalledCopy := func(other *system) bool {
 		return choice.Takes(other.Workload) && slices.Contains(s.Calls, other.Name) &&

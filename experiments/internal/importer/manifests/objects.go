@@ -6,7 +6,8 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// object has the fields that are read, of all kinds together. Keys of maps are in lower case.
+// object is a Kubernetes object of any kind: the union of all fields that the import reads. It and the types below
+// mirror the Kubernetes and Istio APIs. Map keys, including label names, are in lower case (see lowerKeys).
 type object struct {
 	Kind       string `yaml:"-"`
 	Metadata   metadata
@@ -22,7 +23,7 @@ type object struct {
 		Routes     routesSpec     `yaml:",inline"`
 		Autoscaler autoscalerSpec `yaml:",inline"`
 		Istio      istioSpec      `yaml:",inline"`
-		// These are of a PodDisruptionBudget.
+		// Fields of a PodDisruptionBudget.
 		MinAvailable, MaxUnavailable *quota
 	}
 
@@ -150,7 +151,7 @@ type serviceSpec struct {
 	ExternalName, ClusterIP lenientText
 }
 
-// routesSpec is that of an Ingress, or of a route of the Gateway API.
+// routesSpec is the spec of an Ingress or of a Gateway API route.
 type routesSpec struct {
 	Backend, DefaultBackend backend
 	ParentRefs              []reference
@@ -196,7 +197,7 @@ type scaling struct {
 	}
 }
 
-// istioSpec is that of a VirtualService or a DestinationRule.
+// istioSpec is the spec of a VirtualService or a DestinationRule.
 type istioSpec struct {
 	Gateways       []string
 	HTTP, TCP, TLS []route

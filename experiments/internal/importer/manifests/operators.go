@@ -8,20 +8,20 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// operated is what an operator makes of a resource, besides its pods.
+// operated describes what an operator creates and does for a custom resource, apart from its pods.
 type operated struct {
-	Services  []string
-	Secrets   []string // patterns of the names of those with its credentials
-	Label     string   // that its pods have, with its name as the value
-	Exposed   bool
-	Failover  bool
+	Services  []string // names of the generated Services
+	Secrets   []string // glob patterns for the names of the generated credential Secrets
+	Label     string   // the pod label whose value is the resource's name
+	Exposed   bool     // reachable from outside the cluster
+	Failover  bool     // a replica is promoted automatically
 	Sentinels count
-	Settings  map[string]string // of its product in nines
-	Guesses   map[string]string // why a setting is one
+	Settings  map[string]string // the product's settings in the scenario
+	Guesses   map[string]string // for each guessed setting, the reason
 	Note      string
 }
 
-// operatedKinds are those whose translators describe pods.
+// operatedKinds lists the custom resource kinds that become workloads.
 var operatedKinds = []string{knativeService, "Cluster", "Pooler", "postgresql", "PostgresCluster", "Kafka",
 	"RabbitmqCluster", "MongoDBCommunity", "RedisFailover", "Redis", "RedisReplication"}
 
@@ -32,8 +32,8 @@ func (c *cluster) operatedObjects() (all []*object) {
 	return all
 }
 
-// runs gives a resource the pods that its operator would make. Of pod, only the placement counts.
-func (o *object) runs(image string, replicas count, pod podSpec) {
+// setPods gives a resource the pod template that its operator would create. Only the placement rules of pod are kept.
+func (o *object) setPods(image string, replicas count, pod podSpec) {
 	pod.Containers, pod.Volumes = []container{{Name: image, Image: image}}, nil
 	o.Spec.Controller.Replicas, o.Spec.Controller.Template.Spec = &replicas, pod
 }
@@ -45,10 +45,11 @@ func (o *object) suffixed(suffixes ...string) (names []string) {
 	return names
 }
 
-// makes tells whether another object stems from a resource. An export from a cluster has both.
-func (o *object) makes(other *object) bool {
+// generated reports whether other was generated from the resource o. An export from a live cluster contains both, and
+// their pods must not be counted twice.
+func (o *object) generated(other *object) bool {
 	name := o.Metadata.Name
-	if other.Operated != nil || !fits(o.Metadata.Namespace, other.Metadata.Namespace) {
+	if other.Operated != nil || !mayShareNamespace(o.Metadata.Namespace, other.Metadata.Namespace) {
 		return false
 	}
 	isOwner := slices.ContainsFunc(other.Metadata.OwnerReferences, func(r reference) bool { return r.Kind == o.Kind && r.Name == name })
@@ -60,17 +61,19 @@ func (o *object) makes(other *object) bool {
 	return isGenerated && other.labels()[o.Operated.Label] == name
 }
 
-// isBehind tells whether a Service leads to the pods of a resource, whose other labels are unknown.
+// isBehind reports whether a Service routes to the pods of the resource o. Most labels of those pods are unknown,
+// so it checks the Service's name and the operator's own label.
 func (o *object) isBehind(service *object) bool {
-	if !fits(o.Metadata.Namespace, service.Metadata.Namespace) {
+	if !mayShareNamespace(o.Metadata.Namespace, service.Metadata.Namespace) {
 		return false
 	}
 	return slices.Contains(o.Operated.Services, service.Metadata.Name) ||
-		given(service.Spec.Selector, selector{}).MatchLabels[o.Operated.Label] == o.Metadata.Name
+		valueOr(service.Spec.Selector, selector{}).MatchLabels[o.Operated.Label] == o.Metadata.Name
 }
 
-// operate enters the Services of an operator's system, and what the operator does for it.
-func (s *system) operate() {
+// applyOperator registers the Services that the operator generates for s, and copies its failover and replication
+// settings.
+func (s *system) applyOperator() {
 	c, by := s.cluster, s.lead().Operated
 	for _, name := range by.Services {
 		if !slices.ContainsFunc(c.hosts[name], func(h host) bool { return h.system == s }) {
@@ -89,7 +92,7 @@ func (s *system) operate() {
 func (s *system) describeStore() {
 	by := s.lead().Operated
 	if by == nil {
-		s.note("of a database or broker, only the replicas and their placement are read")
+		s.note("for a database or broker, only the replica count and placement are read")
 		return
 	}
 	k, settings := s.keys(), s.keys()
@@ -121,7 +124,8 @@ func (c *cluster) findOperators() {
 		usesOnlyAPI := s.lead().pod().ServiceAccountName != "" && s.Calls == nil && s.Outside == nil
 		isController := knownController.MatchString(image) || usesOnlyAPI && likeController.MatchString(s.Name+" "+image)
 		calls := func(caller *system) bool { return slices.Contains(caller.Calls, s.Name) }
-		if isController && !s.Exposed && !slices.ContainsFunc(c.systems, calls) {
+		receivesRequests := func() bool { return s.Exposed || slices.ContainsFunc(c.systems, calls) }
+		if isController && !receivesRequests() {
 			s.Program = workload.Program{Role: workload.Tool}
 		}
 	}

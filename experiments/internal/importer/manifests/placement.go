@@ -37,31 +37,37 @@ type toleration struct {
 	TolerationSeconds     *int64
 }
 
+// hasPlacement reports whether a pod has node selectors, spread constraints or anti-affinity.
 func (p *podSpec) hasPlacement() bool {
 	apart := p.Affinity.PodAntiAffinity
 	return p.nodeTerms()[0].MatchExpressions != nil || len(p.TopologySpreadConstraints)+len(apart.Required)+len(apart.Preferred) > 0
 }
 
-// separation is how strictly the pods of a system keep to different nodes or zones.
+// separation is how strictly a system's pods are kept in different failure domains (nodes or zones). Larger is
+// stricter.
 type separation int
 
 const (
 	unseparated separation = iota
-	preferred
-	balanced  // their numbers may differ only by so much
-	exclusive // no two share one
+	preferred              // the scheduler spreads them if it can
+	balanced               // pod counts per domain differ by at most maxSkew
+	exclusive              // at most one pod per domain
 )
 
-// separation returns that of the largest member, for the domains with such a label.
+// separation returns the separation of the system's largest controller across the domains whose label isDomain
+// accepts.
 func (s *system) separation(isDomain func(label string) bool) separation {
-	return s.lead().separation(isDomain, s.most())
+	return s.lead().separation(isDomain, s.maxPods())
 }
 
+// separation returns the strictest rule that spreads the pods of o. pods is their maximum number: a maxSkew that
+// large still allows all of them in one domain.
 func (o *object) separation(isDomain func(label string) bool, pods count) (strictest separation) {
 	consider := func(t topology, rule separation) {
 		// A term about other pods does not keep these apart. The labels that an operator gives are unknown.
 		chosen := t.LabelSelector.Value
-		if isDomain(t.TopologyKey) && (chosen == nil || o.Operated != nil || chosen.matches(o.labels())) {
+		selectsOwnPods := chosen == nil || o.Operated != nil || chosen.matches(o.labels())
+		if isDomain(t.TopologyKey) && selectsOwnPods {
 			strictest = max(strictest, rule)
 		}
 	}
@@ -73,7 +79,8 @@ func (o *object) separation(isDomain func(label string) bool, pods count) (stric
 		consider(p.PodAffinityTerm, preferred)
 	}
 	for _, t := range pod.TopologySpreadConstraints {
-		if consider(t, preferred); t.WhenUnsatisfiable != "ScheduleAnyway" && t.MaxSkew.Value < pods {
+		consider(t, preferred)
+		if t.WhenUnsatisfiable != "ScheduleAnyway" && t.MaxSkew.Value < pods {
 			consider(t, balanced)
 		}
 	}
@@ -83,9 +90,10 @@ func (o *object) separation(isDomain func(label string) bool, pods count) (stric
 	return strictest
 }
 
+// findZones records whether the pods are spread over zones, and which zones the manifests name.
 func (s *system) findZones() {
 	for _, o := range s.members {
-		s.Zones = s.Zones || o.separation(isZone, s.most()) != unseparated
+		s.Zones = s.Zones || o.separation(isZone, s.maxPods()) != unseparated
 		s.ZoneNames = append(s.ZoneNames, o.pod().zones()...)
 	}
 	slices.Sort(s.ZoneNames)
@@ -93,7 +101,7 @@ func (s *system) findZones() {
 	s.Zones = s.Zones || len(s.ZoneNames) > 1
 }
 
-// zones returns those to which the pods are bound.
+// zones returns the zones that the pod's node selector or node affinity requires.
 func (p *podSpec) zones() (all []string) {
 	for _, term := range p.nodeTerms() {
 		for _, e := range term.MatchExpressions {

@@ -9,9 +9,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-var helper = regexp.MustCompile(`sidecar|proxy$|exporter|envoy|-agent$|reloader|^daprd$|^metrics$|sentinel`)
+// sidecarName matches the usual names of containers that assist the main container.
+var sidecarName = regexp.MustCompile(`sidecar|proxy$|exporter|envoy|-agent$|reloader|^daprd$|^metrics$|sentinel`)
 
-// pod returns what the pods of an object are made from.
+// pod returns a controller's pod template, or a Pod's own spec.
 func (o *object) pod() *podSpec {
 	if o.Kind == "Pod" {
 		return &o.Spec.Pod
@@ -28,30 +29,38 @@ func (o *object) podMetadata() *metadata {
 
 func (o *object) labels() map[string]string { return o.podMetadata().Labels }
 
-// role is the same for all versions of one program.
+// role returns a key that is equal for all versions of one program, such as a stable and a canary Deployment.
 func (o *object) role() string {
 	labels := o.labels()
 	return cmp.Or(o.main().product(), labels["app"]+" "+labels["app.kubernetes.io/name"]+" "+labels["app.kubernetes.io/component"])
 }
 
-// replicas guesses three nodes for a DaemonSet, unless it was exported from a cluster.
+// replicas returns the desired number of pods. For a DaemonSet that is a guess, unless its status was exported
+// too.
 func (o *object) replicas() count {
 	if o.Kind == "DaemonSet" {
-		return cmp.Or(o.Status.DesiredNumberScheduled, 3)
+		return cmp.Or(o.Status.DesiredNumberScheduled, nodesGuessed)
 	}
-	return given(o.Spec.Controller.Replicas, 1)
+	return valueOr(o.Spec.Controller.Replicas, 1)
 }
 
-// main returns the container that serves the requests.
+// main returns the container that serves requests. The pod must have at least one container.
 func (o *object) main() *container {
 	all := o.pod().Containers
-	return &all[max(0, cmp.Or(
-		1+slices.IndexFunc(all, func(c container) bool { return c.Name == o.podMetadata().Annotations.Container }),
-		1+slices.IndexFunc(all, func(c container) bool { return c.Name == o.Metadata.Name }),
-		1+slices.IndexFunc(all, func(c container) bool { return !helper.MatchString(c.Name) && !c.observes() }),
-	)-1)]
+	preferences := []func(container) bool{
+		func(c container) bool { return c.Name == o.podMetadata().Annotations.Container },
+		func(c container) bool { return c.Name == o.Metadata.Name },
+		func(c container) bool { return !sidecarName.MatchString(c.Name) && !c.isTelemetry() },
+	}
+	for _, isMain := range preferences {
+		if i := slices.IndexFunc(all, isMain); i >= 0 {
+			return &all[i]
+		}
+	}
+	return &all[0]
 }
 
+// signs returns the evidence from which workload.Identify recognizes the container's program.
 func (c *container) signs() workload.Container {
 	signs := workload.Container{Name: c.Name, Image: c.Image, Command: slices.Concat(c.Command, c.Args)}
 	for _, e := range c.Env {
@@ -71,4 +80,4 @@ func (c *container) signs() workload.Container {
 
 func (c *container) product() string { return workload.Identify(c.signs()).Product }
 
-func (c *container) observes() bool { return workload.RoleOf(c.Image) == workload.Telemetry }
+func (c *container) isTelemetry() bool { return workload.RoleOf(c.Image) == workload.Telemetry }

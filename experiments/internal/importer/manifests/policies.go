@@ -9,7 +9,21 @@ import (
 	"time"
 )
 
-// failures says what each condition of retryOn retries. For Envoy, the time-out of a try is a reset.
+// Retry defaults of Istio and Envoy.
+const (
+	envoyBackoffBase   = 25 * time.Millisecond
+	envoyBackoffFactor = 10 // the longest backoff, as a multiple of the base
+	istioBudgetPercent = 20
+)
+
+// Defaults of a scenario's retry key.
+const (
+	defaultRetries     = 2
+	defaultBackoffBase = 100 * time.Millisecond
+	defaultBackoffMax  = 20 * time.Second
+)
+
+// failures maps each retryOn condition to values of retry.on. Envoy treats a per-try timeout as a reset.
 var failures = map[string]string{
 	"5xx": "connect rejected reset timeout error", "gateway-error": "connect rejected reset timeout", "reset": "connect reset timeout",
 	"connect-failure": "connect", "refused-stream": "connect", "reset-before-request": "connect",
@@ -17,17 +31,19 @@ var failures = map[string]string{
 	"500": "error", "internal": "error", "cancelled": "", "retriable-status-codes": "", "": "",
 }
 
-// route returns the one that takes the requests which match no other, and notes what is lost.
+// route returns the catch-all route, or the first route if all have match conditions. Its policy is applied to all
+// calls, so the user gets notes about what the routes do beyond that.
 func (s *system) route(routes []route) (r route) {
 	if routes == nil {
 		return r
 	}
 	r = routes[max(0, slices.IndexFunc(routes, func(r route) bool { return !bool(r.Match) }))]
 	for _, other := range routes {
-		s.noteIf(other.Timeout != r.Timeout || given(other.Retries, retries{Attempts: -1}) != given(r.Retries, retries{Attempts: -1}),
-			"its routes differ in time-outs or retries, and all calls get those of the most general one")
-		s.noteIf(bool(other.Fault), noKey+"the faults of a route")
-		s.noteIf(bool(other.Mirror || other.Mirrors), noKey+"the mirrors of a route")
+		unset := retries{Attempts: -1} // differs from attempts: 0, which disables Istio's default retries
+		differs := other.Timeout != r.Timeout || valueOr(other.Retries, unset) != valueOr(r.Retries, unset)
+		s.noteIf(differs, "its routes differ in timeouts or retries, so the most general route is used for all calls")
+		s.noteIf(bool(other.Fault), noKey+"fault injection in a route")
+		s.noteIf(bool(other.Mirror || other.Mirrors), noKey+"traffic mirroring in a route")
 		var weights []string
 		for _, to := range other.Route {
 			weights = append(weights, fmt.Sprint(to.Weight))
@@ -50,7 +66,7 @@ func (s *system) retried(r retries) []string {
 		return nil
 	}
 	var named []string
-	if r.RetryOn == "" && s.multiplexes() { // the default has gRPC's unavailable, but not status 503
+	if r.RetryOn == "" && s.speaksHTTP2() { // the default has gRPC's unavailable, but not status 503
 		named = []string{"rejected"}
 	}
 	for condition := range strings.SplitSeq(cmp.Or(r.RetryOn, "connect-failure"), ",") {
@@ -61,44 +77,52 @@ func (s *system) retried(r retries) []string {
 	return slices.DeleteFunc(strings.Fields(failures["5xx"]), func(f string) bool { return !slices.Contains(named, f) })
 }
 
+// retry writes the retry policy and retry budget of a route. on lists the failures that are retried.
 func (s *system) retry(policy *keys, r retries, on []string, traffic trafficPolicy) {
 	if len(on) == 0 {
-		s.noteIf(traffic.RetryBudget != nil, "its retryBudget is left out, because no route to it has retries")
+		s.noteIf(traffic.RetryBudget != nil, "its retryBudget is ignored, because no route to it has retries")
 		return
 	}
-	k, base := s.keys(), within(s, "base", cmp.Or(r.Backoff.Duration, 25*time.Millisecond), time.Millisecond, time.Hour)
-	k.number("times", r.Attempts, 2, 1000)
-	k.time("base", base, 100*time.Millisecond, day)
-	if r.Attempts > 4 || base > 2*time.Second { // otherwise no wait reaches Envoy's limit, nor that of nines
-		k.time("max", 10*base, 20*time.Second, day)
+	k := s.keys()
+	base := clamp(s, "base", cmp.Or(r.Backoff.Duration, envoyBackoffBase), time.Millisecond, time.Hour)
+	k.number("times", r.Attempts, defaultRetries, thresholdMax)
+	k.time("base", base, defaultBackoffBase, day)
+	const uncappedRetries = 4 // the fourth backoff is at most 8 times the base, which is below Envoy's cap
+	mayReachCap := r.Attempts > uncappedRetries || envoyBackoffFactor*base > defaultBackoffMax
+	if mayReachCap {
+		k.time("max", envoyBackoffFactor*base, defaultBackoffMax, day)
 	}
 	if strings.Join(on, " ") != failures["5xx"] {
 		k.list("on", on...)
 	}
-	if s.most() > 1 && cmp.Or(string(r.RetryIgnorePreviousHosts), fmt.Sprint(!traffic.LoadBalancer.ConsistentHash)) == "true" {
+	avoidsTriedPods := cmp.Or(string(r.RetryIgnorePreviousHosts), fmt.Sprint(!traffic.LoadBalancer.ConsistentHash)) == "true"
+	if s.maxPods() > 1 && avoidsTriedPods {
 		k.text("avoid", "tried", "")
 	}
 	policy.group("retry", "times", k)
 	if b := traffic.RetryBudget; b != nil {
-		s.note("Istio's retryBudget limits the retries in progress, so budget is only roughly the same")
-		policy.percent("budget", count(math.Round(float64(given(b.Percent, 20)))), 0, 100)
+		s.note("Istio's retryBudget limits concurrent retries, so the scenario's retry budget only approximates it")
+		policy.percent("budget", count(math.Round(float64(valueOr(b.Percent, istioBudgetPercent)))), 0, 100)
 	}
 }
 
-// bulkhead stands for the limit on requests, or for that on connections if each carries one request.
+// bulkhead approximates a connectionPool by a limit on concurrent requests. Under HTTP/1 a connection carries one
+// request at a time, so maxConnections limits requests too.
 func (s *system) bulkhead(policy *keys, traffic trafficPolicy) {
 	pool := traffic.ConnectionPool
 	permits, queue := pool.HTTP.HTTP2MaxRequests, pool.HTTP.HTTP1MaxPendingRequests
-	if limit := pool.TCP.MaxConnections; limit > 0 && (permits == 0 || limit < permits) && !s.multiplexes() {
-		permits, queue = limit, cmp.Or(queue, 100_000)
+	limit := pool.TCP.MaxConnections
+	isTighter := limit > 0 && (permits == 0 || limit < permits)
+	if isTighter && !s.speaksHTTP2() {
+		permits, queue = limit, cmp.Or(queue, permitsMax)
 	}
 	if permits == 0 {
 		s.noteIf(queue+pool.TCP.MaxConnections > 0, noKey+"these limits of a connectionPool without http2MaxRequests")
 		return
 	}
-	s.note("a bulkhead is only roughly the same as Istio's connectionPool")
+	s.note("the scenario's bulkhead only approximates Istio's connectionPool")
 	k := s.keys()
-	k.number("permits", permits, 0, 100_000)
-	k.number("queue", queue, 0, 100_000)
+	k.number("permits", permits, 0, permitsMax)
+	k.number("queue", queue, 0, permitsMax)
 	policy.group("bulkhead", "permits", k)
 }

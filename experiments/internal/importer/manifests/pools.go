@@ -9,65 +9,68 @@ import (
 )
 
 const (
-	// nodesGuessed is the least size of a pool that the manifests do not count: a node for each of the usual zones.
+	// nodesGuessed is the minimum number of nodes assumed when the manifests give none: one in each of three zones.
 	nodesGuessed = 3
 	// nodesMax bounds the cost of a run, because each deployment keeps room for its pods on each node.
 	nodesMax    = 20
 	podsPerNode = 110 // the kubelet's default
 )
 
-// findPools puts the systems whose manifests speak of nodes on shared ones. The others keep a machine for each pod.
+// findPools puts the systems that have placement rules on shared node pools, one pool per distinct node selection.
+// The other systems keep a dedicated machine for each pod.
 func (c *cluster) findPools(systems []*system) {
 	for _, s := range systems {
 		s.nodes = s.selection()
-		keepsApart := s.most() > 1 && s.lead().Kind != "DaemonSet" && s.separation(isHost) != unseparated
+		keepsApart := s.maxPods() > 1 && s.lead().Kind != "DaemonSet" && s.separation(isHost) != unseparated
 		s.sharesNodes = s.nodes.hosts != "" || s.nodes.terms != "" || keepsApart
 		s.followClaims()
 	}
 	for _, s := range systems {
 		s.followAffinity(systems)
 	}
-	guests := map[selection][]*system{}
+	tenants := map[selection][]*system{}
 	for _, s := range systems {
 		key := selection{terms: s.nodes.terms, hosts: s.nodes.hosts}
 		if key.hosts == "" {
 			key.terms += fmt.Sprint(s.ZoneNames)
 		}
 		if s.sharesNodes {
-			guests[key] = append(guests[key], s)
+			tenants[key] = append(tenants[key], s)
 		}
 	}
-	for _, all := range guests {
+	for _, all := range tenants {
 		c.sharePool(all)
 	}
 }
 
-// confine puts all pods on the node of something that only one node can have.
+// confine pins all pods of s to one node: the node of holder, which names a volume claim or another workload.
 func (s *system) confine(holder string) {
-	if s.sharesNodes = true; s.nodes.size() != 1 {
+	s.sharesNodes = true
+	if s.nodes.size() != 1 {
 		s.nodes = selection{name: holder + "-node", terms: s.Namespace, hosts: "of/" + holder}
 	}
 }
 
 // followClaims confines replicas that mount the same volume, unless several nodes can attach it.
 func (s *system) followClaims() {
-	if s.most() < 2 {
+	if s.maxPods() < 2 {
 		return
 	}
 	for _, name := range s.lead().claims() {
 		claim := s.cluster.find("PersistentVolumeClaim", s.Namespace, name)
 		switch {
-		case slices.ContainsFunc(s.members, func(o *object) bool { return !slices.Contains(o.claims(), name) }):
+		case slices.ContainsFunc(s.members, func(o *object) bool { return !slices.Contains(o.claims(), name) }): // not shared by all pods
 		case claim == nil:
-			why := "the claim " + name + " is not in the files; if it is ReadWriteOnce, all pods that share it are on one node"
+			why := fmt.Sprintf("the volume claim %q is not in the files; if it is ReadWriteOnce, all pods that share it are on one node", name)
 			s.DoubtRedundancy("claim-"+name, why)
 		case !slices.ContainsFunc(claim.AccessModes, func(mode string) bool { return strings.HasSuffix(mode, "Many") }):
-			s.note("its pods share a ReadWriteOnce claim, so they are on one node, and the volume is taken to stay there")
+			s.note("its pods share a ReadWriteOnce claim, so they are on one node, and the volume is assumed to stay there")
 			s.confine(name)
 		}
 	}
 }
 
+// claims returns the PersistentVolumeClaims that all pods of o share.
 func (o *object) claims() (names []string) {
 	for _, v := range o.pod().Volumes {
 		// A StatefulSet's template replaces the volume of its name.
@@ -85,17 +88,17 @@ func (s *system) followAffinity(systems []*system) {
 	s.noteIf(affinity.Preferred != nil, noKey+"preferred podAffinity")
 	for _, term := range affinity.Required {
 		targets := slices.DeleteFunc(slices.Clone(systems), func(other *system) bool {
-			return !fits(s.Namespace, other.Namespace) || !term.LabelSelector.Value.matches(other.lead().labels())
+			return !mayShareNamespace(s.Namespace, other.Namespace) || !term.LabelSelector.Value.matches(other.lead().labels())
 		})
 		if !isHost(term.TopologyKey) || len(targets) == 0 {
 			s.note(noKey + "podAffinity by zone, or to pods that are not in the manifests")
 			continue
 		}
 		target := targets[0]
-		// Pods that follow their like all join the first of them.
-		gathers := slices.Contains(targets, s) || len(targets) == 1 && target.most() == 1
-		if gathers && s.most() > 1 {
-			s.note("podAffinity keeps its pods on one node, and they are taken to stay there")
+		// All pods end up on one node if they have affinity to each other, or to a single pod.
+		gathers := slices.Contains(targets, s) || len(targets) == 1 && target.maxPods() == 1
+		if gathers && s.maxPods() > 1 {
+			s.note("podAffinity keeps its pods on one node, and they are assumed to stay there")
 			target.confine(target.Name)
 		}
 		if s.nodes.size() != 1 {
@@ -104,14 +107,14 @@ func (s *system) followAffinity(systems []*system) {
 	}
 }
 
-// sharePool makes the pool of systems with one selection.
-func (c *cluster) sharePool(guests []*system) {
-	nodes := guests[0].nodes
+// sharePool creates one node pool for systems that select the same nodes.
+func (c *cluster) sharePool(tenants []*system) {
+	nodes := tenants[0].nodes
 	pool := &workload.Pool{Name: nodes.name, Machines: nodes.size(), Zones: c.nodesByZone(nodes)}
 	if pool.Machines == 0 {
-		pool.Machines, pool.Guess = int64(nodesNeeded(guests)), "the manifests do not say how many nodes there are"
+		pool.Machines, pool.Guess = int64(nodesNeeded(tenants)), "the manifests do not say how many nodes there are"
 	}
-	for _, s := range guests {
+	for _, s := range tenants {
 		if pool.Machines > nodesMax {
 			s.note(fmt.Sprintf("it may run on more than %d nodes, so each pod gets a machine of its own", nodesMax))
 			continue
@@ -120,44 +123,44 @@ func (c *cluster) sharePool(guests []*system) {
 		pool.Spread = pool.Spread || s.separation(isHost) != unseparated
 		s.noteIf(pool.Machines == 1 && s.Machines > 1, "all its pods are on one node, and fail together")
 		if s.separation(isHost) == exclusive && s.Machines > pool.Machines {
-			s.note("no two of its pods share a node, so it has only as many as there are nodes")
+			s.note("no two of its pods may share a node, so it gets only as many pods as there are nodes")
 			s.Machines = pool.Machines
 		}
 	}
 }
 
-// nodesNeeded leaves no pod pending, even during a rollout or while one node is away.
-func nodesNeeded(guests []*system) count {
+// nodesNeeded returns a pool size at which no pod stays pending, even during a rollout or while one node is down.
+func nodesNeeded(tenants []*system) count {
 	needed, pods := count(nodesGuessed), count(0)
-	for _, s := range guests {
-		needed, pods = max(needed, count(len(s.ZoneNames))), pods+s.most()
+	for _, s := range tenants {
+		needed, pods = max(needed, count(len(s.ZoneNames))), pods+s.maxPods()
 		if s.Product != "" || s.lead().Kind == "DaemonSet" {
-			needed = max(needed, s.most())
-		} else if s.cannotGather() {
-			needed = max(needed, s.most()+1)
+			needed = max(needed, s.maxPods())
+		} else if s.mustSpread() {
+			needed = max(needed, s.maxPods()+1)
 		}
 	}
-	return max(needed, pods/podsPerNode+2)
+	return max(needed, pods/podsPerNode+2) // one node for rounding up, and one spare
 }
 
-// cannotGather tells that a hard rule keeps the pods from all being on one node.
-func (s *system) cannotGather() bool {
-	return s.most() > 1 && max(s.separation(isHost), s.separation(isZone)) >= balanced
+// mustSpread reports whether a hard scheduling rule prevents all pods from running on one node.
+func (s *system) mustSpread() bool {
+	return s.maxPods() > 1 && max(s.separation(isHost), s.separation(isZone)) >= balanced
 }
 
-// antiAffinity writes the rule of the scheduler on shared nodes.
+// antiAffinity writes deploy.anti-affinity for a system that must spread its pods over a shared pool.
 func (s *system) antiAffinity(deploy *keys) {
-	if s.Pool == nil || !s.cannotGather() {
+	if s.Pool == nil || !s.mustSpread() {
 		return
 	}
-	hasSpareNode := int64(s.most()) < s.Pool.Machines
+	hasSpareNode := int64(s.maxPods()) < s.Pool.Machines
 	switch {
-	case s.separation(isZone) == exclusive && s.most() <= nodesGuessed:
+	case s.separation(isZone) == exclusive && s.maxPods() <= nodesGuessed:
 		deploy.text("anti-affinity", "zone", "")
 	case s.separation(isHost) == exclusive:
 		deploy.text("anti-affinity", "node", "")
 	case hasSpareNode:
 		deploy.text("anti-affinity", "node", "")
-		s.guess("deploy.anti-affinity", "the nearest to a required spread")
+		s.guess("deploy.anti-affinity", "approximates a required spread constraint")
 	}
 }

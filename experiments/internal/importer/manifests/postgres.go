@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// nodeGraceSeconds is how long Kubernetes waits for a silent node. CloudNativePG fails over only then.
+	// nodeGraceSeconds is how long Kubernetes takes to mark a node unreachable. CloudNativePG fails over only then.
 	nodeGraceSeconds = 50
 
 	// These are the ranges of the product's settings.
@@ -24,7 +24,8 @@ type postgresParameters struct {
 	SynchronousCommit string `yaml:"synchronous_commit"`
 }
 
-// patroni has the settings of the product postgres, which is modelled on Patroni.
+// patroni holds Patroni's failover settings. The postgres kind models Patroni, so the configuration of every
+// PostgreSQL operator is converted to this form.
 type patroni struct {
 	TTL          count
 	LoopWait     count  `yaml:"loop_wait"`
@@ -35,6 +36,7 @@ type patroni struct {
 	PostgreSQL   struct{ Parameters postgresParameters }
 }
 
+// settings returns the scenario settings that p specifies, clamped to their ranges.
 func (p patroni) settings() map[string]string {
 	all, parameters := map[string]string{}, p.PostgreSQL.Parameters
 	for name, seconds := range map[string]count{"ttl": p.TTL, "loop_wait": p.LoopWait, "retry_timeout": p.RetryTimeout} {
@@ -80,22 +82,24 @@ type cloudNativePG struct {
 	}
 }
 
+// readCloudNativePG reads a CloudNativePG Cluster, with the Services and Secrets that its operator generates.
 func readCloudNativePG(n *yaml.Node, o *object) []*object {
 	spec := specOf[cloudNativePG](n)
-	o.runs("postgres", given(spec.Instances, 1), spec.placement())
+	o.setPods("postgres", valueOr(spec.Instances, 1), spec.placement())
 	o.Operated = &operated{
 		Services: o.suffixed("-rw", "-ro", "-r"), Secrets: o.suffixed("-app", "-superuser"), Label: "cnpg.io/cluster",
 		Failover: true, Settings: spec.asPatroni().settings(),
-		Guesses: map[string]string{"ttl": "CloudNativePG waits until Kubernetes misses the node"},
+		Guesses: map[string]string{"ttl": "CloudNativePG waits until Kubernetes marks the node unreachable"},
 	}
 	return nil
 }
 
+// asPatroni returns the Patroni settings that come closest to the cluster's failover and replication behaviour.
 func (c *cloudNativePG) asPatroni() patroni {
 	synchronous := c.PostgreSQL.Synchronous
 	p := patroni{TTL: nodeGraceSeconds + c.FailoverDelay, Standbys: cmp.Or(synchronous.Number, c.MaxSyncReplicas)}
 	p.PostgreSQL.Parameters = c.PostgreSQL.Parameters
-	// With maxSyncReplicas, the operator goes on without the standbys that are away.
+	// With maxSyncReplicas, writes continue when standbys are down, so that form is never strict.
 	p.Strict = synchronous.Number > 0 && synchronous.DataDurability != "preferred"
 	if synchronous.Method == "first" {
 		p.Mode = "on"
@@ -105,13 +109,15 @@ func (c *cloudNativePG) asPatroni() patroni {
 	return p
 }
 
+// placement returns the pods' scheduling rules. By default the operator prefers to put instances on different
+// nodes.
 func (c *cloudNativePG) placement() podSpec {
 	a := c.Affinity
 	pod := podSpec{NodeSelector: a.NodeSelector, Tolerations: a.Tolerations, TopologySpreadConstraints: c.TopologySpreadConstraints}
 	pod.Affinity.NodeAffinity, pod.Affinity.PodAffinity.Value = a.NodeAffinity, a.AdditionalPodAffinity
 	apart := topology{TopologyKey: cmp.Or(a.TopologyKey, hostLabel)}
 	switch {
-	case !given(a.EnablePodAntiAffinity, true):
+	case !valueOr(a.EnablePodAntiAffinity, true):
 	case a.PodAntiAffinityType == "required":
 		pod.Affinity.PodAntiAffinity.Required = []topology{apart}
 	default:
@@ -126,19 +132,20 @@ func readPooler(n *yaml.Node, o *object) []*object {
 		Instances *count
 		Template  struct{ Spec podSpec }
 	}](n)
-	*o = *o.pooler("", spec.Cluster.Name+"-rw", given(spec.Instances, 1), spec.Template.Spec)
+	*o = *o.pooler("", spec.Cluster.Name+"-rw", valueOr(spec.Instances, 1), spec.Template.Spec)
 	return nil
 }
 
 // pooler returns a PgBouncer in front of a Service. It is a service of its own, because it can fail.
 func (o *object) pooler(suffix, service string, replicas count, pod podSpec) *object {
 	p := &object{Kind: "Pooler", Metadata: metadata{Name: o.Metadata.Name + suffix, Namespace: o.Metadata.Namespace}}
-	p.runs("pgbouncer", replicas, pod)
+	p.setPods("pgbouncer", replicas, pod)
 	p.main().Env = []envVar{{Name: "POSTGRES_HOST", Value: service}}
 	p.Operated = &operated{Services: p.suffixed("")}
 	return p
 }
 
+// readZalando reads a cluster of Zalando's operator, and returns its connection pooler if it has one.
 func readZalando(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		NumberOfInstances      count
@@ -151,12 +158,12 @@ func readZalando(n *yaml.Node, o *object) []*object {
 	}](n)
 	pod := podSpec{Tolerations: spec.Tolerations}
 	pod.Affinity.NodeAffinity, spec.Patroni.PostgreSQL = spec.NodeAffinity, spec.PostgreSQL
-	o.runs("postgres", spec.NumberOfInstances, pod)
+	o.setPods("postgres", spec.NumberOfInstances, pod)
 	o.Operated = &operated{
 		Services: o.suffixed("", "-repl"), Secrets: []string{"*." + o.Metadata.Name + ".credentials*"}, Label: "cluster-name",
 		Failover: true, Settings: spec.Patroni.settings(),
 	}
-	if !given(spec.EnableConnectionPooler, spec.ConnectionPooler != nil) {
+	if !valueOr(spec.EnableConnectionPooler, spec.ConnectionPooler != nil) {
 		return nil
 	}
 	poolers := count(2) // the operator's default
@@ -166,12 +173,13 @@ func readZalando(n *yaml.Node, o *object) []*object {
 	return []*object{o.pooler("-pooler", o.Metadata.Name, poolers, pod)}
 }
 
-// podSet is a number of pods with their placement beside it.
+// podSet is a replica count with inline placement rules, as several operators define it.
 type podSet struct {
 	Replicas *count
 	Pod      podSpec `yaml:",inline"`
 }
 
+// readCrunchy reads a Crunchy PostgresCluster, and returns its PgBouncer if it has one.
 func readCrunchy(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		Instances []podSet
@@ -180,15 +188,15 @@ func readCrunchy(n *yaml.Node, o *object) []*object {
 	}](n)
 	replicas, pod := count(0), podSpec{}
 	for _, set := range slices.Backward(spec.Instances) { // the first gives the placement
-		replicas, pod = replicas+given(set.Replicas, 1), set.Pod
+		replicas, pod = replicas+valueOr(set.Replicas, 1), set.Pod
 	}
-	o.runs("postgres", replicas, pod)
+	o.setPods("postgres", replicas, pod)
 	o.Operated = &operated{
 		Services: o.suffixed("-primary", "-ha", "-replicas", "-pods"), Secrets: o.suffixed("-pguser-*"),
 		Failover: true, Settings: spec.Patroni.DynamicConfiguration.settings(),
 	}
 	if p := spec.Proxy.PgBouncer; p != nil {
-		return []*object{o.pooler("-pgbouncer", o.Metadata.Name+"-primary", given(p.Replicas, 1), p.Pod)}
+		return []*object{o.pooler("-pgbouncer", o.Metadata.Name+"-primary", valueOr(p.Replicas, 1), p.Pod)}
 	}
 	return nil
 }

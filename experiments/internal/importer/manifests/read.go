@@ -16,7 +16,7 @@ import (
 // BytesMax is the size of the largest text that is read.
 const BytesMax = yamltree.BytesMax
 
-// ErrNoManifest tells that a text holds no Kubernetes object.
+// ErrNoManifest means that a text holds no Kubernetes object.
 var ErrNoManifest = errors.New("it holds no Kubernetes object")
 
 // Set collects the objects of several files. The zero Set is ready for use.
@@ -25,7 +25,7 @@ type Set struct {
 	unread  []string // the kind of each object that is not read
 }
 
-// kinds are those that are read, by the group of their apiVersion.
+// kinds lists, by API group, the kinds that decode directly into an object. See translators for the others.
 var kinds = map[string][]string{
 	"v1":                        {"Pod", "ReplicationController", "Service", "ConfigMap", "Namespace"},
 	"apps":                      {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"},
@@ -44,8 +44,8 @@ var (
 	objectName = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
 )
 
-// Read adds the objects of a text in UTF-8: documents of YAML or JSON, each an object or a list
-// of objects. The name is what errors call the text. After an error the set is as it was.
+// Read adds the objects in a UTF-8 text of YAML or JSON documents, each an object or a list of objects. name is
+// the file name for error messages. After an error the set is unchanged.
 func (s *Set) Read(name string, raw []byte) error {
 	if len(raw) > BytesMax {
 		return fmt.Errorf("%s: a file of manifests may have at most %d MiB: split it, or export fewer kinds of objects", name, BytesMax>>20)
@@ -65,9 +65,9 @@ func (s *Set) Read(name string, raw []byte) error {
 	return fmt.Errorf("%s:%d: %s", name, max(p.line, 1), p.text)
 }
 
-const unrendered = "this is a template and no manifest yet: run helm template, and import what it prints"
+const unrendered = "this is a template, not a rendered manifest: run helm template, and import what it prints"
 
-// problem is what is wrong with a text, in words that quote nothing of it.
+// problem is an error in a file. Its text never quotes a value, which could be a password.
 type problem struct {
 	line int
 	text string
@@ -76,7 +76,7 @@ type problem struct {
 // reader reads one text.
 type reader struct {
 	Set
-	found bool
+	found bool // the text has at least one Kubernetes object
 }
 
 func (r *reader) documents(raw []byte) *problem {
@@ -128,16 +128,20 @@ func (r *reader) all(list []*yaml.Node, usual header) *problem {
 	return nil
 }
 
-// one reads an object. The items of a list such as DeploymentList take their kind from it.
+// one reads one document or list item. h holds the default apiVersion and kind, which the items of a typed list
+// such as DeploymentList inherit.
 func (r *reader) one(n *yaml.Node, h header) *problem {
-	switch err := load(n, &h); {
+	err := load(n, &h)
+	hasHalfAHeader := bool(h.Metadata) && (h.APIVersion == "") != (h.Kind == "")
+	isObject := err == nil && h.APIVersion != "" && objectName.MatchString(h.Kind)
+	switch {
 	case n.Kind == yaml.SequenceNode:
 		return r.all(n.Content, header{})
 	case n.ShortTag() == "!!null":
 		return nil
-	case bool(h.Metadata) && (h.APIVersion == "") != (h.Kind == ""):
+	case hasHalfAHeader:
 		return &problem{n.Line, "this object needs both an apiVersion and a kind"}
-	case err != nil || h.APIVersion == "" || !objectName.MatchString(h.Kind):
+	case !isObject:
 		r.unread = append(r.unread, "unknown document")
 		return nil
 	}
@@ -157,13 +161,14 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 	return r.object(n, h.Kind)
 }
 
+// object decodes and validates an object of one of the kinds. Unlike a translator, it rejects invalid values.
 func (r *reader) object(n *yaml.Node, kind string) *problem {
 	o := &object{Kind: kind}
 	if err := load(n, o); err != nil {
 		return &problem{cmp.Or(yamltree.LineOf(err, nil), n.Line), "Kubernetes does not accept such a value in this field of the " + kind}
 	}
 	if m := o.Metadata; !objectName.MatchString(m.Name) || !objectName.MatchString(cmp.Or(m.Namespace, m.Name)) {
-		return &problem{n.Line, "this " + kind + " needs a metadata.name; that and its namespace may have only letters, digits, dots and dashes"}
+		return &problem{n.Line, "this " + kind + " needs a metadata.name; the name and namespace may contain only letters, digits, dots and dashes"}
 	}
 	if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return strings.Contains(c.Image, "{{") }) {
 		return &problem{n.Line, unrendered}
@@ -172,5 +177,5 @@ func (r *reader) object(n *yaml.Node, kind string) *problem {
 	return nil
 }
 
-// load lets the last of equal keys win, because charts often repeat a label.
+// load decodes n. If a key is repeated the last value wins, because Helm charts often repeat a label.
 func load[T any](n *yaml.Node, into *T) error { return n.Load(into, yaml.WithUniqueKeys(false)) }

@@ -10,8 +10,28 @@ import (
 	"time"
 )
 
+// Defaults of the HorizontalPodAutoscaler, which are also the defaults of the autoscale key.
+const (
+	defaultTargetPercent         = 80
+	defaultScaleDownWindow count = 300 // seconds
+	defaultPolicyPeriod    count = 15  // seconds
+)
+
+// Ranges of the scenario keys.
+const (
+	coresMin, coresMax = 0.01, 100_000
+	targetPercentMax   = 10_000
+	policyPeriodMax    = 30 * time.Minute
+)
+
+// requestRoundingMax is the relative rounding error of a CPU request that is ignored. It is a heuristic that
+// keeps the target equal to the manifest's in most cases.
+const requestRoundingMax = 0.05
+
+// findAutoscalers attaches each HorizontalPodAutoscaler to the controller that it scales.
 func (c *cluster) findAutoscalers() {
-	of, scaled := map[[2]string][]*system{}, func(o *object) [2]string { return [2]string{o.Kind, o.Metadata.Name} }
+	of := map[[2]string][]*system{} // by a controller's kind and name
+	scaled := func(o *object) [2]string { return [2]string{o.Kind, o.Metadata.Name} }
 	for _, s := range c.systems {
 		for _, o := range s.members {
 			of[scaled(o)] = append(of[scaled(o)], s)
@@ -20,8 +40,9 @@ func (c *cluster) findAutoscalers() {
 	for _, o := range c.objects["HorizontalPodAutoscaler"] {
 		ref := o.Spec.Autoscaler.ScaleTargetRef
 		target := [2]string{ref.Kind, ref.Name}
-		i := slices.IndexFunc(of[target], func(s *system) bool { return fits(s.Namespace, o.Metadata.Namespace) })
-		if c.noteUnused(o, i >= 0); i < 0 {
+		i := slices.IndexFunc(of[target], func(s *system) bool { return mayShareNamespace(s.Namespace, o.Metadata.Namespace) })
+		c.noteUnused(o, i >= 0)
+		if i < 0 {
 			continue
 		}
 		s := of[target][i]
@@ -30,11 +51,11 @@ func (c *cluster) findAutoscalers() {
 		if other == nil || o.Metadata.Name == ref.Name {
 			s.autoscalers[member] = o
 		}
-		s.noteIf(other != nil, "several autoscalers have it as their target; the one of its own name is read, or else the first")
+		s.noteIf(other != nil, "several autoscalers target it; only the one with the same name is read, or else the first")
 	}
 }
 
-// pods returns the fewest pods of all members together, those at the start, and the most.
+// pods returns the minimum, initial and maximum number of pods, summed over the system's controllers.
 func (s *system) pods() (least, start, most count) {
 	for _, o := range s.members {
 		low, high := o.replicas(), o.replicas()
@@ -42,26 +63,29 @@ func (s *system) pods() (least, start, most count) {
 			low = max(1, a.Spec.Autoscaler.MinReplicas)
 			high = max(low, a.Spec.Autoscaler.MaxReplicas)
 		}
-		least, start, most = least+low, start+max(low, min(o.replicas(), high)), most+high
+		least += low
+		start += max(low, min(o.replicas(), high))
+		most += high
 	}
 	return least, start, most
 }
 
-// most returns the most pods that the system has in the scenario.
-func (s *system) most() count {
-	if _, _, most := s.pods(); s.target() > 0 {
+// maxPods returns the largest number of pods that the system can have in the scenario, including autoscaling.
+func (s *system) maxPods() count {
+	if _, _, most := s.pods(); s.targetCores() > 0 {
 		return min(most, podsMax)
 	}
 	return count(s.Machines)
 }
 
+// countMachines sets Machines to the initial number of pods, and to at least 1.
 func (s *system) countMachines() {
 	_, start, _ := s.pods()
 	s.noteIf(start == 0, "it has 0 replicas, and gets 1 machine")
 	if start == 0 && s.Operated {
-		s.guess("machines", "the manifests give no number")
+		s.guess("machines", "the manifests give no replica count")
 	}
-	s.Machines = int64(within(s, "machines", max(start, 1), 1, podsMax))
+	s.Machines = int64(clamp(s, "machines", max(start, 1), 1, podsMax))
 	if o := s.lead(); o.Kind == "DaemonSet" && o.Status.DesiredNumberScheduled == 0 {
 		s.guess("machines", "a DaemonSet has a pod on each node")
 	}
@@ -74,8 +98,8 @@ func (c *container) request() float64 {
 
 func (s *system) request() float64 { return s.lead().main().request() }
 
-// podRequest returns what an autoscaler takes for 100%: the requests of all containers that keep
-// running. It is 0 if one has none, because the autoscaler then does nothing.
+// podRequest returns the CPU that an autoscaler counts as 100% utilization: the sum of the requests of all
+// long-running containers. It is 0 if any container has no request, because the autoscaler then does nothing.
 func (s *system) podRequest() (sum float64) {
 	pod := s.lead().pod()
 	if whole := pod.Resources.Value.Requests.CPU; whole > 0 {
@@ -88,22 +112,25 @@ func (s *system) podRequest() (sum float64) {
 		}
 		sum += c.request()
 	}
-	s.noteIf(sum > s.request(), "its autoscaler counts the CPU requests of all containers, and the sidecars are taken to be idle")
+	s.noteIf(sum > s.request(), "its autoscaler counts the CPU requests of all containers, and the sidecars are assumed to be idle")
 	s.noteIf(s.injected() && !s.lead().hasContainer("istio-proxy"), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
 	return sum
 }
 
-// limit returns the CPU limit, or else the whole cores that the request needs.
+// limit returns the cores of a pod, to the nearest millicore: the CPU limit, or else the request rounded up, or
+// else 1.
 func (s *system) limit() float64 {
 	limit := cmp.Or(float64(s.lead().main().Resources.Limits.CPU), math.Ceil(s.request()), 1)
-	return math.Round(1000*within(s, "cores", limit, 0.01, 100_000)) / 1000
+	return math.Round(1000*clamp(s, "cores", limit, coresMin, coresMax)) / 1000
 }
 
+// cpu writes the cores key, unless the manifests give no basis for it.
 func (s *system) cpu(k *keys) {
 	limits := s.lead().main().Resources.Limits
 	s.noteIf(bool(limits.Memory), noKey+"memory limits")
-	if limits.CPU == 0 && s.limit() == 1 && s.target() == 0 {
-		s.note("without a CPU limit, the manifests do not tell the cores")
+	areCoresUnknown := limits.CPU == 0 && s.limit() == 1 && s.targetCores() == 0
+	if areCoresUnknown {
+		s.note("without a CPU limit, the number of cores is unknown")
 		return
 	}
 	if limits.CPU == 0 {
@@ -113,7 +140,7 @@ func (s *system) cpu(k *keys) {
 	k.text("cores", strconv.FormatFloat(s.limit(), 'f', -1, 64), "")
 }
 
-// autoscaler returns that of the largest member that has one, or nil.
+// autoscaler returns the autoscaler of the largest controller that has one, or nil.
 func (s *system) autoscaler() *autoscalerSpec {
 	for _, o := range s.members {
 		if a := s.autoscalers[o]; a != nil {
@@ -123,14 +150,15 @@ func (s *system) autoscaler() *autoscalerSpec {
 	return nil
 }
 
-// target returns the cores that the autoscaler wants each pod to use; 0 if it does not go by them.
-func (s *system) target() (used float64) {
+// targetCores returns the CPU usage per pod that the autoscaler aims for, or 0 if the system does not scale on
+// CPU.
+func (s *system) targetCores() (used float64) {
 	a := s.autoscaler()
 	if a == nil {
 		return 0
 	}
 	if len(a.Metrics) == 0 {
-		return float64(cmp.Or(a.TargetCPUUtilizationPercentage, 80)) / 100 * s.podRequest()
+		return float64(cmp.Or(a.TargetCPUUtilizationPercentage, defaultTargetPercent)) / 100 * s.podRequest()
 	}
 	for _, both := range a.Metrics {
 		m := cmp.Or(both.Resource, both.ContainerResource)
@@ -151,34 +179,38 @@ func (s *system) target() (used float64) {
 	return used
 }
 
+// autoscale writes the autoscale key of a system that scales on CPU.
 func (s *system) autoscale(outer *keys) {
 	a := s.autoscaler()
-	if s.target() == 0 {
-		s.noteIf(a != nil, "its autoscaler is left out, because it has no target for the CPU, or a container has no CPU request")
+	if s.targetCores() == 0 {
+		s.noteIf(a != nil, "its autoscaler is ignored, because it has no CPU target, or a container has no CPU request")
 		return
 	}
 	k := s.keys()
 	least, _, most := s.pods()
 	k.number("min", least, 1, podsMax)
 	k.number("max", most, 0, podsMax)
-	// The request is a whole per cent. If that is far off, the target makes up for it.
+	// The request is written as a whole percentage of the cores. If rounding changes it noticeably, the target is
+	// adjusted so that scaling still starts at the same CPU usage.
 	request := cmp.Or(s.request(), s.limit())
 	share := max(1, min(math.Round(100*request/s.limit()), 100))
-	if rounded := share / 100 * s.limit(); math.Abs(rounded/request-1) > 0.05 {
+	if rounded := share / 100 * s.limit(); math.Abs(rounded/request-1) > requestRoundingMax {
 		request = rounded
 	}
-	k.percent("target", count(min(math.Round(100*s.target()/request), 1e9)), 80, 10_000)
+	targetPercent := count(min(math.Round(100*s.targetCores()/request), 1e9)) // capped so that the conversion cannot overflow
+	k.percent("target", targetPercent, defaultTargetPercent, targetPercentMax)
 	k.percent("request", count(share), 100, 100)
 	if b := a.Behavior; b != nil {
 		both := s.keys()
 		s.scaling(both, "scale-up", b.ScaleUp, 0, "Percent 100 15, Pods 4 15")
-		s.scaling(both, "scale-down", b.ScaleDown, 300, "Percent 100 15")
+		s.scaling(both, "scale-down", b.ScaleDown, defaultScaleDownWindow, "Percent 100 15")
 		k.group("behavior", "", both)
 	}
 	outer.group("autoscale", "max", k)
 }
 
-// scaling writes the rules of one direction. An export from a cluster spells out the usual ones.
+// scaling writes the scale-up or scale-down behaviour. window and usual are Kubernetes' default stabilization
+// window and policies. An export from a cluster spells these defaults out, and they are omitted here.
 func (s *system) scaling(behavior *keys, name string, r scaling, window count, usual string) {
 	k := s.keys()
 	if r.SelectPolicy == "Disabled" {
@@ -186,16 +218,18 @@ func (s *system) scaling(behavior *keys, name string, r scaling, window count, u
 		behavior.group(name, "", k)
 		return
 	}
-	k.time("window", given(r.StabilizationWindowSeconds, window).seconds(), window.seconds(), time.Hour)
+	k.time("window", valueOr(r.StabilizationWindowSeconds, window).seconds(), window.seconds(), time.Hour)
 	s.noteIf(bool(r.Tolerance), "the tolerance of its autoscaler is not read: see autoscale.tolerance")
 	var policies []string
 	for _, p := range r.Policies {
 		policies = append(policies, fmt.Sprint(p.Type, " ", p.Value, " ", p.PeriodSeconds))
 	}
-	if slices.Sort(policies); strings.Join(policies, ", ") != usual {
+	slices.Sort(policies)
+	if strings.Join(policies, ", ") != usual {
 		s.policies(k, r)
 	}
-	if r.SelectPolicy == "Min" && (len(policies) > 1 || policies == nil && name == "scale-up") {
+	hasSeveralPolicies := len(policies) > 1 || policies == nil && name == "scale-up" // scale-up has two by default
+	if r.SelectPolicy == "Min" && hasSeveralPolicies {
 		k.text("select", "min", "")
 	}
 	if k.entries != nil {
@@ -203,10 +237,12 @@ func (s *system) scaling(behavior *keys, name string, r scaling, window count, u
 	}
 }
 
+// policies writes the scaling rate limits. A scenario has one Pods and one Percent limit, with a common period.
 func (s *system) policies(k *keys, r scaling) {
 	values, period := map[string]count{}, count(0)
 	for _, p := range r.Policies {
-		if p.Value == 0 || p.Type != "Pods" && p.Type != "Percent" {
+		isKnownType := p.Type == "Pods" || p.Type == "Percent"
+		if p.Value == 0 || !isKnownType {
 			continue
 		}
 		period = cmp.Or(period, p.PeriodSeconds)
@@ -215,5 +251,5 @@ func (s *system) policies(k *keys, r scaling) {
 	}
 	k.number("pods", values["Pods"], 0, podsMax)
 	k.number("percent", values["Percent"], 0, 100*podsMax)
-	k.time("period", cmp.Or(period, 15).seconds(), 15*time.Second, 30*time.Minute)
+	k.time("period", cmp.Or(period, defaultPolicyPeriod).seconds(), defaultPolicyPeriod.seconds(), policyPeriodMax)
 }

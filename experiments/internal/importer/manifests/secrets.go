@@ -10,13 +10,14 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// readSecret keeps the names of a Secret's keys. It leaves out the annotations too, where kubectl repeats the values.
+// readSecret keeps only a Secret's name, namespace and key names. It drops the annotations too, because kubectl
+// copies the values into one.
 func readSecret(n *yaml.Node) *object {
 	var secret struct {
 		Metadata         reference
 		Data, StringData map[string]present
 	}
-	_ = load(n, &secret) // one that is encrypted or has placeholders tells what it can
+	_ = load(n, &secret) // an encrypted or templated Secret is decoded as far as possible
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(secret.Data)), maps.Keys(secret.StringData))
 	slices.Sort(keys)
 	return &object{Kind: "Secret", Metadata: metadata{Name: secret.Metadata.Name, Namespace: secret.Metadata.Namespace}, SecretKeys: slices.Compact(keys)}
@@ -29,8 +30,9 @@ func (c *cluster) storeOfSecret(namespace, name string) (found *system) {
 		return is
 	}
 	for _, s := range c.systems {
-		isNearer := s.Namespace == namespace || found == nil && fits(s.Namespace, namespace)
-		if s.Operated && isNearer && slices.ContainsFunc(s.lead().Operated.Secrets, matches) {
+		isNearer := s.Namespace == namespace || found == nil && mayShareNamespace(s.Namespace, namespace)
+		ownsSecret := s.Operated && slices.ContainsFunc(s.lead().Operated.Secrets, matches)
+		if isNearer && ownsSecret {
 			found = s
 		}
 	}
@@ -52,7 +54,8 @@ func readSecretSource(n *yaml.Node, o *object) []*object {
 	for _, entry := range spec.Data {
 		keys = append(keys, strings.ToLower(entry.SecretKey))
 	}
-	if spec.DataFrom || spec.Target.Template || keys == nil {
+	hasUnlistedKeys := bool(spec.DataFrom || spec.Target.Template)
+	if hasUnlistedKeys || keys == nil {
 		return nil
 	}
 	slices.Sort(keys)

@@ -11,14 +11,14 @@ import (
 
 const hostLabel = "kubernetes.io/hostname"
 
-// commonLabel matches those that all nodes of a zone usually share.
+// commonLabel matches node labels that all nodes of a zone usually share, and that therefore define no pool.
 var commonLabel = regexp.MustCompile(`kubernetes\.io/(os|arch|zone|region)$`)
 
-// selection is the nodes on which some pods may run. Equal ones are one pool.
+// selection is the set of nodes on which a workload may run. Workloads with equal terms and hosts share a pool.
 type selection struct {
 	name  string // for the pool
-	terms string // that tell it from others; "" for all nodes
-	hosts string // their sorted names with blanks between them; "" if the manifests do not tell them
+	terms string // the required node labels in canonical form; "" for all nodes
+	hosts string // the sorted node names, separated by spaces; "" if unknown
 }
 
 func hostsNamed(names []string) selection {
@@ -45,7 +45,8 @@ func (s *system) selection() selection {
 	return hostsNamed(names)
 }
 
-// nodeTerms returns alternatives, of which a node must match one.
+// nodeTerms combines nodeName, nodeSelector and required node affinity into selectors, of which a node must match
+// at least one. The result is never empty.
 func (p *podSpec) nodeTerms() (terms []selector) {
 	if p.NodeName != "" { // which bypasses the scheduler
 		return []selector{{MatchExpressions: []expression{{hostLabel, "In", []string{string(p.NodeName)}}}}}
@@ -67,7 +68,8 @@ func (p *podSpec) nodeTerms() (terms []selector) {
 	return terms
 }
 
-// hostsOf returns the names of the nodes that can take a pod, or nil if they are unknown.
+// hostsOf returns the names of the nodes that can run a pod: the matching Node objects, or else the hostnames that
+// the pod requires. It returns nil if they are unknown.
 func (c *cluster) hostsOf(p *podSpec) (names []string) {
 	terms := p.nodeTerms()
 	for _, node := range c.objects["Node"] {
@@ -93,6 +95,7 @@ func (c *cluster) hostsOf(p *podSpec) (names []string) {
 	return names
 }
 
+// tolerates reports whether a pod tolerates every taint of a node that prevents scheduling.
 func (p *podSpec) tolerates(node *object) bool {
 	for _, t := range node.Taints {
 		isTolerated := slices.ContainsFunc(p.Tolerations, func(own toleration) bool {
@@ -106,16 +109,19 @@ func (p *podSpec) tolerates(node *object) bool {
 	return true
 }
 
-// labelledNodes goes by the labels that a pod asks for. To exclude some nodes says little about the rest.
+// labelledNodes identifies a pod's nodes by the labels that it requires, for when their names are unknown.
+// Negative requirements such as NotIn are ignored, because they say little about the remaining nodes.
 func (p *podSpec) labelledNodes() selection {
 	name, asked := "nodes", []string(nil)
 	for _, term := range p.nodeTerms() {
 		for _, e := range term.MatchExpressions {
-			if commonLabel.MatchString(e.Key) || e.Operator != "In" && e.Operator != "Exists" {
+			isPositive := e.Operator == "In" || e.Operator == "Exists"
+			if commonLabel.MatchString(e.Key) || !isPositive {
 				continue
 			}
 			asked = append(asked, fmt.Sprint(strings.ToLower(e.Key), slices.Sorted(slices.Values(e.Values))))
-			if len(e.Values) == 1 && e.Values[0] != "true" && objectName.MatchString(e.Values[0]) {
+			namesPool := len(e.Values) == 1 && e.Values[0] != "true" && objectName.MatchString(e.Values[0])
+			if namesPool {
 				name = e.Values[0] + "-nodes"
 			}
 		}
@@ -124,14 +130,15 @@ func (p *podSpec) labelledNodes() selection {
 	return selection{name: name, terms: strings.Join(slices.Compact(asked), " ")}
 }
 
-// nodesByZone returns nil unless Node objects tell the zone of each host.
+// nodesByZone counts the selected nodes in each zone. It returns nil unless Node objects give the zone of all of
+// them.
 func (c *cluster) nodesByZone(n selection) map[string]int64 {
 	if n.hosts == "" {
 		return nil
 	}
 	zones := map[string]int64{}
 	for name := range strings.FieldsSeq(n.hosts) {
-		labels := given(c.find("Node", "", name), object{}).Metadata.Labels
+		labels := valueOr(c.find("Node", "", name), object{}).Metadata.Labels
 		zone := cmp.Or(labels[zoneLabel], labels[oldZoneLabel])
 		if !objectName.MatchString(zone) {
 			return nil

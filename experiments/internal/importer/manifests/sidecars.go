@@ -14,7 +14,7 @@ func (s *system) namespace() metadata {
 	if s.Namespace == "" && len(all) == 1 {
 		return all[0].Metadata
 	}
-	return given(s.cluster.find("Namespace", "", s.Namespace), object{}).Metadata
+	return valueOr(s.cluster.find("Namespace", "", s.Namespace), object{}).Metadata
 }
 
 // The labels and their precedence follow Istio's webhook and its manual of the ambient mode, and Linkerd's injector.
@@ -26,13 +26,13 @@ const (
 	linkerdAnnotation = "linkerd.io/inject"
 )
 
-// refusesSidecar tells that Istio leaves the pods alone, whatever their namespace says.
+// refusesSidecar reports whether the pods opt out of Istio's sidecar injection, whatever their namespace says.
 func (o *object) refusesSidecar() bool {
 	wish := strings.ToLower(cmp.Or(o.labels()[injectLabel], o.podMetadata().Annotations.Inject))
 	return o.pod().HostNetwork.Value || !slices.Contains([]string{"", "true", "yes", "y", "on"}, wish)
 }
 
-// injected tells whether the manifests show that the pods get Istio's sidecar.
+// injected reports whether the manifests show that the pods get Istio's sidecar.
 func (s *system) injected() bool {
 	o, space := s.lead(), s.namespace()
 	switch policy := space.Labels["istio-injection"]; {
@@ -43,7 +43,8 @@ func (s *system) injected() bool {
 	case policy != "":
 		return policy == "enabled"
 	}
-	// The webhook selects by labels. So the annotation only suggests that an unknown namespace has one.
+	// The injection webhook selects by label, so the annotation alone does not enable it. But if the Namespace is not
+	// in the manifests, the annotation suggests that it has the label.
 	isSuggested := space.Name == "" && o.podMetadata().Annotations.Inject == "true"
 	return isSuggested || o.labels()[injectLabel] == "true" || space.Labels[revisionLabel]+o.labels()[revisionLabel] != ""
 }
@@ -53,7 +54,8 @@ func (o *object) hasContainer(name string) bool {
 	return slices.ContainsFunc(o.pod().Containers, is) || slices.ContainsFunc(o.pod().InitContainers, is)
 }
 
-// hasContainer also looks at exported pods, which show what was injected.
+// hasContainer reports whether the system's pods have the named container. It also checks exported Pod objects,
+// which include injected sidecars.
 func (s *system) hasContainer(name string) bool {
 	o := s.lead()
 	return o.hasContainer(name) || slices.ContainsFunc(s.cluster.objects["Pod"], func(pod *object) bool { return o.selects(pod) && pod.hasContainer(name) })
@@ -62,15 +64,16 @@ func (s *system) hasContainer(name string) bool {
 func (s *system) hasLinkerd() bool {
 	o := s.lead()
 	wish := cmp.Or(o.podMetadata().Annotations.Others[linkerdAnnotation].Value, s.namespace().Annotations.Others[linkerdAnnotation].Value)
-	return s.hasContainer("linkerd-proxy") || (wish == "enabled" || wish == "ingress") && !o.pod().HostNetwork.Value
+	isInjected := (wish == "enabled" || wish == "ingress") && !o.pod().HostNetwork.Value
+	return s.hasContainer("linkerd-proxy") || isInjected
 }
 
-// dataplaneMode returns "ambient" or "none" if the manifests tell.
+// dataplaneMode returns Istio's dataplane mode label of the pods or their namespace: "ambient", "none" or "".
 func (s *system) dataplaneMode() string {
 	return cmp.Or(s.lead().labels()[ambientLabel], s.namespace().Labels[ambientLabel])
 }
 
-// hasWaypoint tells whether calls from the ambient mesh to a system pass a proxy that applies Istio's rules.
+// hasWaypoint reports whether calls from the ambient mesh to a system pass a proxy that applies Istio's rules.
 func (s *system) hasWaypoint() bool {
 	return slices.ContainsFunc(s.services, func(o *object) bool {
 		name := cmp.Or(o.Metadata.Labels[waypointLabel], s.namespace().Labels[waypointLabel])
@@ -78,12 +81,13 @@ func (s *system) hasWaypoint() bool {
 	})
 }
 
-// followWaypoints is for a caller in the ambient mesh. It has one Egress, so the rules count only if
-// they do for all its callees. If these are unknown, they are taken to be like itself.
+// followWaypoints sets the Egress of a caller in Istio's ambient mesh, where rules apply only to callees behind a
+// waypoint proxy. A workload has a single Egress, so the rules are kept only if every service that it calls has a
+// waypoint. If no callee is known, the caller's own waypoint decides.
 func (s *system) followWaypoints() {
 	callees := slices.DeleteFunc(slices.Clone(s.cluster.systems), func(to *system) bool { return !slices.Contains(s.Calls, to.Name) })
 	if slices.ContainsFunc(callees, (*system).hasWaypoint) && s.Product == "" {
-		s.DoubtRedundancy("waypoint", "its calls pass a waypoint of Istio, which has one pod unless it is scaled")
+		s.DoubtRedundancy("waypoint", "its calls pass through an Istio waypoint, which has one pod unless it is scaled")
 	}
 	if len(callees) == 0 {
 		callees = []*system{s}
@@ -93,8 +97,10 @@ func (s *system) followWaypoints() {
 	}
 }
 
-// findSidecars tells which systems make their calls through a mesh. A namespace is often labelled by hand. So
-// where Istio has rules, pods are in its mesh unless they, their Namespace or their neighbours show otherwise.
+// findSidecars sets each system's Egress, which says whether its calls go through a service mesh.
+//
+// Namespaces are often labelled for injection outside the manifests. So if there are Istio rules, a pod is assumed
+// to be in the mesh unless it, its Namespace or other pods in that namespace indicate otherwise.
 func (c *cluster) findSidecars() {
 	hasRules := len(c.objects["VirtualService"])+len(c.objects["DestinationRule"]) > 0
 	hasWaypoints := slices.ContainsFunc(c.systems, (*system).hasWaypoint)
@@ -104,32 +110,34 @@ func (c *cluster) findSidecars() {
 	}
 	for _, s := range c.systems {
 		mode := s.dataplaneMode()
-		isUntold := s.namespace().Name == "" && mode == "" && !showsInjection[s.Namespace]
+		isUnspecified := s.namespace().Name == "" && mode == "" && !showsInjection[s.Namespace]
+		isAssumedInMesh := hasRules && isUnspecified && !s.lead().refusesSidecar()
 		switch {
-		case s.injected():
+		case s.injected(): // keeps the default, ThroughIstio
 		case s.hasLinkerd():
 			s.Egress = workload.ThroughOtherMesh
-		case mode == "ambient" || isUntold && hasWaypoints:
+		case mode == "ambient", isUnspecified && hasWaypoints:
 			s.followWaypoints()
-		case !hasRules || !isUntold || s.lead().refusesSidecar():
+		case !isAssumedInMesh:
 			s.Egress = workload.Direct
 		}
 	}
 }
 
-// findChannels tells whether the Service of several pods balances only the connections of gRPC.
+// findChannels sets BindsChannels. A Service with a cluster IP balances connections rather than requests, so each
+// long-lived gRPC channel stays with one pod.
 func (s *system) findChannels() {
-	if s.most() < 2 || !s.multiplexes() {
+	if s.maxPods() < 2 || !s.speaksHTTP2() {
 		return
 	}
-	s.BindsChannels = slices.ContainsFunc(s.services, func(o *object) bool { return o.multiplexes() && o.Spec.Service.ClusterIP != "None" })
-	s.noteIf(!s.BindsChannels, "its Service is headless, so its gRPC clients are taken to balance each request; by default they stay with one pod")
+	s.BindsChannels = slices.ContainsFunc(s.services, func(o *object) bool { return o.speaksHTTP2() && o.Spec.Service.ClusterIP != "None" })
+	s.noteIf(!s.BindsChannels, "its Service is headless, so its gRPC clients are assumed to balance each request; by default they stay with one pod")
 }
 
-func (s *system) multiplexes() bool { return slices.ContainsFunc(s.services, (*object).multiplexes) }
+func (s *system) speaksHTTP2() bool { return slices.ContainsFunc(s.services, (*object).speaksHTTP2) }
 
-// multiplexes tells whether a port of a Service is declared to speak HTTP/2.
-func (o *object) multiplexes() bool {
+// speaksHTTP2 reports whether a port of a Service is declared to speak HTTP/2.
+func (o *object) speaksHTTP2() bool {
 	for _, port := range o.Spec.Service.Ports {
 		declared := strings.ToLower(cmp.Or(port.AppProtocol, port.Name))
 		protocol, _, _ := strings.Cut(declared, "-")

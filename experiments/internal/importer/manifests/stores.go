@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ type statefulSetOverride struct {
 	Spec struct{ Template struct{ Spec podSpec } }
 }
 
+// readRabbitMQ reads a RabbitmqCluster. Placement rules in its StatefulSet override replace the top-level ones.
 func readRabbitMQ(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		Set      podSet `yaml:",inline"`
@@ -26,19 +28,20 @@ func readRabbitMQ(n *yaml.Node, o *object) []*object {
 	if override := spec.Override.StatefulSet.Spec.Template.Spec; override.hasPlacement() {
 		pod = override
 	}
-	o.runs("rabbitmq", given(spec.Set.Replicas, 1), pod)
+	o.setPods("rabbitmq", valueOr(spec.Set.Replicas, 1), pod)
 	o.Replication.Read([]workload.Setting{{Value: spec.RabbitMQ.AdditionalConfig}})
 	o.Operated = &operated{Services: o.suffixed("", "-nodes"), Secrets: o.suffixed("-default-user"), Failover: true}
 	return nil
 }
 
+// readMongoDB reads a MongoDBCommunity replica set. Its operator generates a connection Secret for each user.
 func readMongoDB(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct {
 		Members, Arbiters count
 		Users             []struct{ Name, DB, ConnectionStringSecretName string }
 		StatefulSet       statefulSetOverride
 	}](n)
-	o.runs("mongo", spec.Members, spec.StatefulSet.Spec.Template.Spec)
+	o.setPods("mongo", spec.Members, spec.StatefulSet.Spec.Template.Spec)
 	o.Operated = &operated{Services: o.suffixed("-svc"), Failover: true}
 	for _, user := range spec.Users {
 		usual := o.Metadata.Name + "-" + cmp.Or(user.DB, "admin") + "-" + user.Name
@@ -49,10 +52,10 @@ func readMongoDB(n *yaml.Node, o *object) []*object {
 }
 
 func readRedisFailover(n *yaml.Node, o *object) []*object {
-	const usual = 3 // of both
+	const usual = 3 // the operator's default for both Redis servers and Sentinels
 	spec := specOf[struct{ Redis, Sentinel podSet }](n)
-	o.runs("redis", given(spec.Redis.Replicas, usual), spec.Redis.Pod)
-	o.Operated = &operated{Services: []string{"rfs-" + o.Metadata.Name, "rfr-" + o.Metadata.Name}, Sentinels: given(spec.Sentinel.Replicas, usual)}
+	o.setPods("redis", valueOr(spec.Redis.Replicas, usual), spec.Redis.Pod)
+	o.Operated = &operated{Services: []string{"rfs-" + o.Metadata.Name, "rfr-" + o.Metadata.Name}, Sentinels: valueOr(spec.Sentinel.Replicas, usual)}
 	return nil
 }
 
@@ -61,29 +64,30 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 		ClusterSize *count
 		Pod         podSpec `yaml:",inline"`
 	}](n)
-	o.runs("redis", given(spec.ClusterSize, 1), spec.Pod)
+	o.setPods("redis", valueOr(spec.ClusterSize, 1), spec.Pod)
 	o.Operated = &operated{Services: o.suffixed("", "-master", "-replica", "-headless")}
 	return nil
 }
 
-// dropStrangers counts the pods that hold data as one if nothing joins them. A Deployment's pods have no
-// names by which to find each other, so each would hold data of its own.
-func (s *system) dropStrangers() {
+// collapseUnreplicated counts pods that hold data as one machine if nothing replicates the data between them. For
+// example, a Deployment of three PostgreSQL pods is three unrelated databases, and provides no redundancy.
+func (s *system) collapseUnreplicated() {
 	hasStableNames := s.Operated || s.lead().Kind == "StatefulSet"
 	holdsData := s.Product != "" && s.Product != "memcached"
-	if holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers() {
-		s.note("nothing joins its pods to a cluster, so none can stand in for another, and they count as one")
+	isUnreplicated := holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers()
+	if isUnreplicated {
+		s.note("no replication is configured between its pods, so they count as one machine")
 		s.Machines = 1
 	}
 	if s.hasOwnDatabase() {
-		s.note("each pod has a database of its own, so none can stand in for another, and they count as one")
+		s.note("each pod has a database of its own, so no pod can replace another, and they count as one machine")
 		s.Machines = 1
 		clear(s.autoscalers)
 	}
 }
 
-// hasOwnDatabase tells whether each pod of an application has a database beside it, whose data no other pod has.
-// A cache there does no harm, and a pooler listens on a database's port, so only the image counts.
+// hasOwnDatabase reports whether each pod of an application runs a database container whose data no other pod has.
+// Caches do not count. The database must be recognized by its image, because a pooler listens on the same port.
 func (s *system) hasOwnDatabase() bool {
 	return s.Product == "" && slices.ContainsFunc(s.lead().pod().Containers, func(c container) bool {
 		program := workload.Identify(c.signs())
@@ -94,10 +98,13 @@ func (s *system) hasOwnDatabase() bool {
 // standbyService matches what operators add to the name of a store for the Service that leaves out its primary.
 var standbyService = regexp.MustCompile(`^-(ro|repl|replicas?)($|\.)`)
 
-// doubtOnlyStandby asks about the address of a pair's standby. It leads nowhere after the loss of either.
+// doubtOnlyStandby raises a question if s calls the standby-only Service of a two-instance store. If either
+// instance fails, the survivor is the primary and that Service has no endpoints.
 func (s *system) doubtOnlyStandby(store *system, host string) {
 	const pair = 2
-	if store.Operated && store.lead().replicas() == pair && standbyService.MatchString(strings.TrimPrefix(host, store.lead().Metadata.Name)) {
-		s.DoubtRedundancy("standby-of-"+store.Name, "it has the address of the standbys of "+store.Name+", and the loss of one machine leaves none")
+	isPair := store.Operated && store.lead().replicas() == pair
+	if isPair && standbyService.MatchString(strings.TrimPrefix(host, store.lead().Metadata.Name)) {
+		why := fmt.Sprintf("it connects to the standbys of %q, and no standby is left after one machine fails", store.Name)
+		s.DoubtRedundancy("standby-of-"+store.Name, why)
 	}
 }

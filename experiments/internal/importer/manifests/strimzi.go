@@ -25,10 +25,11 @@ type strimziPart struct {
 	}
 }
 
+// readKafka reads a Strimzi Kafka resource. Its node pools and topics are added later, by completeKafka.
 func readKafka(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct{ Kafka, ZooKeeper strimziPart }](n)
 	config := spec.Kafka.Config
-	o.runs("kafka", spec.Kafka.Replicas, spec.Kafka.Template.Pod)
+	o.setPods("kafka", spec.Kafka.Replicas, spec.Kafka.Template.Pod)
 	o.Replication = workload.Replication{
 		Copies: int64(config.Copies), InSync: int64(config.InSync), OffsetCopies: int64(config.OffsetCopies), Voters: int64(spec.ZooKeeper.Replicas),
 	}
@@ -49,7 +50,7 @@ func readKafkaNodePool(n *yaml.Node, o *object) []*object {
 	if !slices.Contains(spec.Roles, "broker") {
 		spec.Replicas = 0
 	}
-	o.runs("kafka", spec.Replicas, spec.Template.Pod)
+	o.setPods("kafka", spec.Replicas, spec.Template.Pod)
 	return nil
 }
 
@@ -62,11 +63,12 @@ func readKafkaTopic(n *yaml.Node, o *object) []*object {
 // ofKafka returns the objects of a kind that belong to a Kafka.
 func (c *cluster) ofKafka(kafka *object, kind string) []*object {
 	return slices.DeleteFunc(slices.Clone(c.objects[kind]), func(o *object) bool {
-		return o.Metadata.Labels[strimziCluster] != kafka.Metadata.Name || !fits(o.Metadata.Namespace, kafka.Metadata.Namespace)
+		return o.Metadata.Labels[strimziCluster] != kafka.Metadata.Name || !mayShareNamespace(o.Metadata.Namespace, kafka.Metadata.Namespace)
 	})
 }
 
-// completeKafka adds its node pools and topics to a system. The pools replace its own brokers.
+// completeKafka applies the KafkaNodePools and KafkaTopics of a Strimzi cluster. Pools with brokers replace the
+// broker count of the Kafka resource.
 func (s *system) completeKafka() {
 	kafka := s.lead()
 	var brokers []*object
@@ -89,7 +91,8 @@ func (s *system) completeKafka() {
 	s.takeWeakestTopic(s.cluster.ofKafka(kafka, "KafkaTopic"))
 }
 
-// takeWeakestTopic takes the one that survives the fewest losses, because a scenario has one topic.
+// takeWeakestTopic uses the replication settings of the topic that tolerates the fewest broker failures, because
+// the scenario models a single topic.
 func (s *system) takeWeakestTopic(topics []*object) {
 	var all []workload.Replication
 	for _, topic := range topics {
@@ -103,5 +106,5 @@ func (s *system) takeWeakestTopic(topics []*object) {
 	s.Replication = slices.MinFunc(all, func(a, b workload.Replication) int {
 		return cmp.Or(cmp.Compare(a.Copies-a.InSync, b.Copies-b.InSync), cmp.Compare(a.Copies, b.Copies))
 	})
-	s.noteIf(len(slices.Compact(all)) > 1, "its topics differ in their replicas, and the scenario has the weakest")
+	s.noteIf(len(slices.Compact(all)) > 1, "its topics differ in replication, so the scenario uses the least fault-tolerant one")
 }

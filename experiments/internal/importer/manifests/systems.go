@@ -13,19 +13,20 @@ import (
 type system struct {
 	workload.Workload
 	cluster     *cluster
-	members     []*object // Deployments and their like; the one with the most pods is first
+	members     []*object // its controllers, such as Deployments, the largest first; never empty
 	services    []*object
 	autoscalers map[*object]*object // by member
 	budgets     []*object
-	routes      []route // those of Istio's sidecars that lead to it
-	outerRoutes []route // and those of its gateways
+	routes      []route // Istio routes to it from inside the mesh
+	outerRoutes []route // Istio routes to it from gateways
 	rule        *object // its DestinationRule
 	nodes       selection
-	sharesNodes bool
-	gatekeepers []workload.Setting // the addresses that an Ingress asks before each request to it
-	mentions    []mention          // if it names no namespace
+	sharesNodes bool               // it runs on a node pool rather than on dedicated machines
+	authURLs    []workload.Setting // called by an Ingress before each request to it
+	mentions    []mention          // where callers expect it, if its manifest sets no namespace
 }
 
+// lead returns the controller with the most pods, whose settings represent the whole system.
 func (s *system) lead() *object    { return s.members[0] }
 func (s *system) note(text string) { s.cluster.note(s.Name, text) }
 
@@ -35,6 +36,7 @@ func (s *system) noteIf(is bool, text string) {
 	}
 }
 
+// guess marks the key at a dotted path as guessed. The reason becomes a comment in the scenario.
 func (s *system) guess(path, why string) {
 	if s.Guesses == nil {
 		s.Guesses = map[string]string{}
@@ -42,10 +44,11 @@ func (s *system) guess(path, why string) {
 	s.Guesses[path] = why
 }
 
-// controllerKinds has each owner before what it makes.
+// controllerKinds lists the kinds that run pods, each owner before the kinds that it creates.
 var controllerKinds = []string{"Rollout", "Deployment", "DeploymentConfig", "StatefulSet", "DaemonSet", "ReplicationController", "ReplicaSet", "Pod"}
 
-// controllers returns the objects that run pods, without those that another one has made.
+// controllers returns the objects that run pods. It omits generated objects, such as a Deployment's ReplicaSets,
+// so that no pod is counted twice.
 func (c *cluster) controllers() (all []*object) {
 	taken := map[*object]bool{}
 	makers := slices.Concat(c.operatedObjects(), c.objects["DeploymentConfig"])
@@ -57,16 +60,17 @@ func (c *cluster) controllers() (all []*object) {
 				rollout.Spec.Controller.Template, rollout.Spec.Selector = source.Spec.Controller.Template, source.Spec.Selector
 				o, taken[source] = &rollout, true
 			}
+			isGenerated := (kind == "Pod" || kind == "ReplicaSet") && len(o.Metadata.OwnerReferences) > 0
 			switch {
-			case taken[o], slices.ContainsFunc(makers, func(maker *object) bool { return maker.makes(o) }):
-			case (kind == "Pod" || kind == "ReplicaSet") && len(o.Metadata.OwnerReferences) > 0:
+			case taken[o], slices.ContainsFunc(makers, func(maker *object) bool { return maker.generated(o) }):
+			case isGenerated:
 				if !slices.ContainsFunc(all, func(owner *object) bool { return owner.selects(o) }) {
 					c.unread[kind]++
 				}
-			case kind == "Pod" && o.Metadata.Annotations.Hook != "": // it may have the labels of a service, but is no replica
-				c.note(kind+" "+o.Metadata.Name, "left out, because it is a test or hook of Helm")
+			case kind == "Pod" && o.Metadata.Annotations.Hook != "": // it may have the labels of a service, but is not a replica
+				c.note(kind+" "+o.Metadata.Name, "ignored, because it is a Helm test or hook")
 			case len(o.pod().Containers) == 0:
-				c.note(kind+" "+o.Metadata.Name, "left out, because it has no containers")
+				c.note(kind+" "+o.Metadata.Name, "ignored, because it has no containers")
 			default:
 				all = append(all, o)
 			}
@@ -75,8 +79,8 @@ func (c *cluster) controllers() (all []*object) {
 	return all
 }
 
-// labelIndex has objects by the key and value of each label of their pods. It spares a large
-// export the comparison of each Service with each controller.
+// labelIndex maps a pod label (key and value) to the controllers that have it. It avoids comparing every Service
+// with every controller in a large export.
 type labelIndex map[[2]string][]*object
 
 func indexByLabel(objects []*object) labelIndex {
@@ -103,9 +107,12 @@ func (index labelIndex) candidates(s *selector) []*object {
 	return slices.MinFunc(lists, func(a, b []*object) int { return len(a) - len(b) })
 }
 
-// group makes a system of each controller, or of all that one Service selects.
+// group creates the systems. Controllers that run the same program behind one Service, such as a stable and a
+// canary Deployment, form one system. Every other controller is a system by itself.
 func (c *cluster) group(controllers []*object) {
-	chosen, alone, of := map[*object][]*object{}, map[*object]bool{}, map[*object]*system{}
+	chosen := map[*object][]*object{} // the controllers that each Service selects
+	alone := map[*object]bool{}       // the controllers that have a Service to themselves
+	of := map[*object]*system{}       // the system of each controller
 	labelled := indexByLabel(controllers)
 	for _, service := range c.objects["Service"] {
 		for _, o := range labelled.candidates(service.Spec.Selector) {
@@ -127,11 +134,15 @@ func (c *cluster) group(controllers []*object) {
 		}
 	}
 	for _, service := range c.objects["Service"] {
-		// A Service for metrics may select pods that do different things, and have Services of their own.
-		if all := chosen[service]; len(all) > 1 && !slices.ContainsFunc(all, func(o *object) bool {
-			return of[o] != nil || o.Metadata.Namespace != all[0].Metadata.Namespace || o.main().product() != all[0].main().product() ||
-				(alone[o] || alone[all[0]]) && o.role() != all[0].role()
-		}) {
+		all := chosen[service]
+		staysApart := func(o *object) bool {
+			first := all[0]
+			isUnrelated := o.Metadata.Namespace != first.Metadata.Namespace || o.main().product() != first.main().product()
+			// A metrics Service may select different programs, which also have Services of their own.
+			hasOtherRole := (alone[o] || alone[first]) && o.role() != first.role()
+			return of[o] != nil || isUnrelated || hasOtherRole
+		}
+		if len(all) > 1 && !slices.ContainsFunc(all, staysApart) {
 			add(strings.TrimSuffix(service.Metadata.Name, "-headless"), all...)
 		}
 	}
@@ -143,12 +154,14 @@ func (c *cluster) group(controllers []*object) {
 	c.attachServices(chosen, of)
 }
 
-// attachServices gives each Service the systems of the controllers that it has chosen, or else that of an operator.
+// attachServices links each Service to the systems that it selects. A Service that selects no controller may
+// belong to an operator-managed system.
 func (c *cluster) attachServices(chosen map[*object][]*object, of map[*object]*system) {
 	resources := c.operatedObjects()
 	for _, service := range c.objects["Service"] {
 		for _, o := range resources {
-			if chosen[service] == nil && of[o] != nil && o.isBehind(service) {
+			leadsToResource := chosen[service] == nil && of[o] != nil && o.isBehind(service)
+			if leadsToResource {
 				chosen[service] = []*object{o}
 			}
 		}
@@ -158,12 +171,13 @@ func (c *cluster) attachServices(chosen map[*object][]*object, of map[*object]*s
 			}
 		}
 		if chosen[service] == nil && service.Metadata.Name != "kubernetes" {
-			c.note("Service "+service.Metadata.Name, "left out, because it selects no pods in the manifests")
+			c.note("Service "+service.Metadata.Name, "ignored, because it selects no pods in the manifests")
 		}
 	}
 }
 
-// name gives each system a name of its own, and enters the hosts by which it is reached.
+// name registers the host names of each system and gives it a unique name. Duplicate names get the namespace as a
+// suffix, and then a number if necessary.
 func (c *cluster) name() {
 	uses, taken := map[string]int{}, map[string]bool{}
 	for _, s := range c.systems {
@@ -175,7 +189,7 @@ func (c *cluster) name() {
 			}
 		}
 		if s.lead().Operated != nil {
-			s.operate()
+			s.applyOperator()
 		} else if s.services == nil && c.find("Service", s.Namespace, s.Name) == nil {
 			// An export may lack the Services, which are mostly named as their Deployments are.
 			c.hosts[s.Name] = append(c.hosts[s.Name], host{s.Namespace, s})
@@ -188,12 +202,14 @@ func (c *cluster) name() {
 			base += "-" + s.Namespace
 		}
 		name := base
-		for i := 2; taken[name] || name != s.Name && uses[name] > 0; i++ {
+		isTaken := func(name string) bool { return taken[name] || name != s.Name && uses[name] > 0 }
+		for i := 2; isTaken(name); i++ {
 			name = fmt.Sprint(base, "-", i)
 		}
 		s.Name, taken[name] = name, true
 		for _, alias := range aliases {
-			if alias != name && objectName.MatchString(alias) && !slices.Contains(s.Aliases, alias) {
+			isNew := alias != name && !slices.Contains(s.Aliases, alias)
+			if isNew && objectName.MatchString(alias) {
 				s.Aliases = append(s.Aliases, alias)
 			}
 		}
@@ -201,6 +217,7 @@ func (c *cluster) name() {
 	slices.SortFunc(c.systems, func(a, b *system) int { return strings.Compare(a.Name, b.Name) })
 }
 
+// aliases returns the service names that traces may use for s, the most reliable first.
 func (s *system) aliases() (all []string) {
 	for _, v := range s.variables(s.lead().main()) {
 		if v.Name == "otel_service_name" {
@@ -220,7 +237,7 @@ func (s *system) aliases() (all []string) {
 	return append(all, s.lead().labels()["app"], s.lead().labels()["app.kubernetes.io/name"])
 }
 
-// describe fills in what is left of the workload, once all objects have found their systems.
+// describe writes the system's scenario keys. It runs last, when all objects are attached to their systems.
 func (s *system) describe() {
 	if s.Product != "" {
 		s.describeStore()

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,7 +11,7 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// These tell by its group and kind whether requests may depend on a custom resource.
+// These heuristics decide from a custom resource's group and kind whether requests may depend on it.
 var (
 	auxiliaryGroup = regexp.MustCompile(`monitoring|grafana|telemetry|jaeger|victoriametrics|logging|fluent|kibana|beat\.|cert-manager|secret|istio|tekton|` +
 		`karpenter|chaos|k6\.io|kyverno|velero|(build|image)\.openshift|barmancloud`)
@@ -38,13 +39,15 @@ func (k groupKind) String() string {
 	return k.kind
 }
 
-// mayServe tells whether an object may well be a store or a workload.
+// mayServe reports whether an unread resource is likely to be a store or a workload, judging by its kind and
+// fields.
 func (k groupKind) mayServe(n *yaml.Node) bool {
 	if k.kind == "ServiceEntry" { // Istio's way to an outside host
 		return true
 	}
 	isAuxiliary := auxiliaryGroup.MatchString(k.group) || auxiliaryKind.MatchString(k.kind) && translators[k] == nil
-	if !k.isCustom() || isAuxiliary || slices.Contains(partsOfStores, k) {
+	isCandidate := k.isCustom() && !isAuxiliary && !slices.Contains(partsOfStores, k)
+	if !isCandidate {
 		return false
 	}
 	spec := specOf[struct {
@@ -58,7 +61,7 @@ func (k groupKind) mayServe(n *yaml.Node) bool {
 
 const unreadKind = "unread resource"
 
-// unreadServer stands for an object that mayServe.
+// unreadServer returns the placeholder for a resource for which mayServe is true.
 func unreadServer(k groupKind, name string) *object {
 	if !objectName.MatchString(name) {
 		name = "unnamed"
@@ -66,10 +69,11 @@ func unreadServer(k groupKind, name string) *object {
 	return &object{Kind: unreadKind, Metadata: metadata{Name: k.kind + " " + name}, Group: k.group}
 }
 
-// missUnread keeps verdicts from an all-clear while a part of the application may be absent.
+// missUnread records a missing call for each part of the application that may be absent from the scenario, so that
+// no check passes on an incomplete model. The real caller is unknown, so they are attached to an entry point.
 func (c *cluster) missUnread() {
 	services := slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Product != "" || s.Role.IsAuxiliary() })
-	if len(services) == 0 { // the importer finds a service for them
+	if len(services) == 0 { // the importer moves the missing calls to a service
 		services = slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Role == workload.Telemetry })
 	}
 	if len(services) == 0 {
@@ -77,25 +81,29 @@ func (c *cluster) missUnread() {
 	}
 	entry := services[max(0, slices.IndexFunc(services, func(s *system) bool { return s.Exposed }))]
 	for _, o := range c.objects[unreadKind] {
-		entry.Miss(workload.MissingCall{Name: o.Metadata.Name, Why: "the " + o.Metadata.Name + " of " + o.Group + " is not read, and may be a store or a service"})
+		kind, name, _ := strings.Cut(o.Metadata.Name, " ")
+		why := fmt.Sprintf("the %s %q of %s is not read, and may be a store or a service", kind, name, o.Group)
+		entry.Miss(workload.MissingCall{Name: o.Metadata.Name, Why: why})
 	}
 	for _, o := range c.objects["Job"] {
 		if c.knowsFurtherStore(o) {
-			entry.Miss(workload.MissingCall{Name: "Job-" + o.Metadata.Name, Why: "only the Job " + o.Metadata.Name + " has the address of an outside store"})
+			why := fmt.Sprintf("only the Job %q has the address of an external store", o.Metadata.Name)
+			entry.Miss(workload.MissingCall{Name: "Job-" + o.Metadata.Name, Why: why})
 		}
 	}
 	for _, name := range c.absentBackends {
-		entry.Miss(workload.MissingCall{Name: "route-" + name, Why: "a route leads to " + name + ", whose pods are not in the files"})
+		entry.Miss(workload.MissingCall{Name: "route-" + name, Why: fmt.Sprintf("a route leads to %q, whose pods are not in the files", name)})
 	}
 	for _, o := range c.objects["Service"] {
 		leadsOutside := o.Spec.Selector == nil && c.selected[o] == nil && o.Metadata.Name != "kubernetes"
 		if leadsOutside && !c.followed[o] {
-			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: "the Service " + o.Metadata.Name + " leads outside, and no setting shows who calls it"})
+			why := fmt.Sprintf("the Service %q points outside the cluster, and no setting shows who calls it", o.Metadata.Name)
+			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: why})
 		}
 	}
 }
 
-// knowsFurtherStore tells whether a Job has the address of an outside store that no system calls.
+// knowsFurtherStore reports whether a Job has the address of an outside store that no system calls.
 func (c *cluster) knowsFurtherStore(o *object) bool {
 	job := &system{cluster: c, members: []*object{o}}
 	job.Namespace, job.Role = o.Metadata.Namespace, workload.Job

@@ -12,15 +12,15 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// refuse makes an error that knows its line, unless all is well.
-func refuse(n *yaml.Node, well bool) error {
-	if well {
+// errorUnless returns nil if valid is true, and otherwise an error that carries only the line of n.
+func errorUnless(n *yaml.Node, valid bool) error {
+	if valid {
 		return nil
 	}
 	return &yaml.LoadError{Mark: yaml.Mark{Line: n.Line}}
 }
 
-// count is a whole number from 0 on. It is capped, so that no sum or time overflows.
+// count is a non-negative integer. It is capped when decoded, so that sums and durations cannot overflow.
 type count int64
 
 func (c *count) UnmarshalYAML(n *yaml.Node) error {
@@ -29,13 +29,13 @@ func (c *count) UnmarshalYAML(n *yaml.Node) error {
 	if isCount {
 		*c = count(min(number, math.MaxInt32))
 	}
-	return refuse(n, isCount)
+	return errorUnless(n, isCount)
 }
 
 func (c count) seconds() time.Duration { return time.Duration(c) * time.Second }
 
-// given returns the value of an optional field, or its default.
-func given[T any](field *T, usual T) T { return *cmp.Or(field, &usual) }
+// valueOr returns the value of an optional field, or its default.
+func valueOr[T any](field *T, usual T) T { return *cmp.Or(field, &usual) }
 
 // quota is a number of pods, or a share of them.
 type quota struct {
@@ -60,11 +60,11 @@ var (
 func (c *cores) UnmarshalYAML(n *yaml.Node) error {
 	parts := quantity.FindStringSubmatch(n.Value)
 	if parts == nil {
-		return refuse(n, false)
+		return errorUnless(n, false)
 	}
 	number, err := strconv.ParseFloat(parts[1], 64)
 	if isQuantity := err == nil && number >= 0; !isQuantity {
-		return refuse(n, false)
+		return errorUnless(n, false)
 	}
 	// Larger units belong to metrics of memory, whose size does not matter here.
 	*c = cores(min(number*cmp.Or(factors[parts[2]], 1e3), 1e9))
@@ -76,10 +76,10 @@ type duration struct{ time.Duration }
 
 func (d *duration) UnmarshalYAML(n *yaml.Node) (err error) {
 	d.Duration, err = time.ParseDuration(n.Value)
-	return refuse(n, err == nil && d.Duration >= 0)
+	return errorUnless(n, err == nil && d.Duration >= 0)
 }
 
-// present tells that a field says something, and keeps nothing of it.
+// present records whether a field is set to something other than empty or false, and discards the value.
 type present bool
 
 func (p *present) UnmarshalYAML(n *yaml.Node) error {
@@ -111,6 +111,7 @@ func (s *selector) UnmarshalYAML(n *yaml.Node) error {
 	return load(n, &s.MatchLabels)
 }
 
+// matches reports whether labels satisfy the selector. A nil selector matches nothing.
 func (s *selector) matches(labels map[string]string) bool {
 	if s == nil {
 		return false

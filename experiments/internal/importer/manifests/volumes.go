@@ -8,19 +8,19 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// storage tells which volume a claim gets, and where that is.
+// storage holds the fields of claims and volumes that show whether data is on a node's own disk.
 type storage struct {
 	VolumeName, StorageClassName string
 	Local, HostPath              present
 }
 
-// systemPath matches what each node has.
+// systemPath matches host paths that exist on every node, and so do not tie a pod to one.
 var systemPath = regexp.MustCompile(`^/(etc|usr|lib|dev|proc|sys|run|tmp|var/(run|log))(/|$)`)
 
-// keepsDataOnNode tells whether a pod has data that would not follow it to another node.
+// keepsDataOnNode reports whether a pod has data that would not follow it to another node.
 func (s *system) keepsDataOnNode() bool {
 	if s.hasOwnDatabase() {
-		return true // as a database in a pod of its own, which is not replaced either
+		return true // like a standalone database pod, which is not rescheduled either
 	}
 	for _, v := range s.lead().pod().Volumes {
 		if path := v.HostPath.Value.Path; path != "" && !systemPath.MatchString(path) {
@@ -33,6 +33,7 @@ func (s *system) keepsDataOnNode() bool {
 	})
 }
 
+// isLocal reports whether a claim may bind to a volume on one node's own disk.
 func (c *cluster) isLocal(claim storage) bool {
 	return strings.HasPrefix(claim.StorageClassName, "local") || slices.ContainsFunc(c.objects["PersistentVolume"], func(v *object) bool {
 		mayBind := claim.VolumeName == v.Metadata.Name || claim.VolumeName == "" && claim.StorageClassName == v.Storage.StorageClassName
@@ -40,7 +41,7 @@ func (c *cluster) isLocal(claim storage) bool {
 	})
 }
 
-// missInjected asks about what pods get from outside the manifests by other ways than variables.
+// missInjected records missing calls for NFS mounts, and for secrets that Vault or a CSI driver injects.
 func (s *system) missInjected(o *object) {
 	hasSecrets := false
 	for name := range o.podMetadata().Annotations.Others {

@@ -9,45 +9,50 @@ import (
 // Unknown stands for a value, or a part of one, that the files do not give.
 const Unknown = "$"
 
-// UnknownAddress is such a value, of which something else than its name shows that it is an address.
+// UnknownAddress is an unknown value that must be an address, for example because it comes from a Secret key named
+// "url".
 const UnknownAddress = Unknown + ":" + Unknown
 
-// Setting may hold addresses. It is a variable, a file, or the arguments, which have no name.
+// Setting is a piece of configuration that may contain addresses: an environment variable, a file, or a command
+// line. A command line has no Name.
 type Setting struct{ Name, Value string }
 
 // Settings may hold passwords.
 type Settings []Setting
 
-// String keeps them out of whatever prints a workload.
+// String hides the values, so that printing a Workload cannot leak a password.
 func (Settings) String() string { return "(settings)" }
 
-// browserPrefix marks the variables that a framework hands to the browser. They are not about a public address.
+// browserPrefix matches prefixes such as NEXT_PUBLIC_, with which frameworks expose a variable to the browser.
+// They are removed so that publicKey does not match: the address is still a dependency.
 var browserPrefix = regexp.MustCompile(`^(?:next|nuxt|expo)_public_|public_(api|backend)`)
 
+// key returns the setting's name in the normalized form that the patterns of this package match.
 func (s Setting) key() string { return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "$1") }
 
 func (s Setting) isFile() bool { return strings.Contains(strings.TrimSpace(s.Value), "\n") }
 
-// Address is a word of a setting that stands where a host may.
+// Address is a word in a setting that may be a host name, with the context in which it was found.
 type Address struct {
 	Host, Port string
 	key        string // the name of the variable, or the nearest key within the value
 	scheme     string
-	isSure     bool // its place or its domain shows that it is called, whatever its key is
+	isSure     bool // its context or domain proves that it is called, whatever the key
 }
 
 const addressEndings = `host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?point|cached?_location|` +
 	`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|(rds|db|sql)_proxy|^source`
 
 var (
-	// plainKey is surely that of an address.
-	plainKey = regexp.MustCompile(`(` + addressEndings + `)s?$`)
-	// addressKey may be one. It also matches EMAIL_BACKEND and LOG_TARGET.
+	// certainAddressKey matches keys whose value is certainly an address, such as DB_HOST.
+	certainAddressKey = regexp.MustCompile(`(` + addressEndings + `)s?$`)
+	// addressKey matches keys whose value may be an address. False positives include EMAIL_BACKEND and LOG_TARGET.
 	addressKey = regexp.MustCompile(`(` + addressEndings + `|server|broker|[_.-]node|seed|upstream|backend|target|service|sentinel|^-h|^--(replica|slave)of)s?$`)
-	// publicKey is that of an address for browsers. It is called only if it has a host that browsers do not know.
+	// publicKey matches keys of addresses that are meant for browsers. See isForBrowsers.
 	publicKey = wordAmong(`public`)
-	// otherKey is that of an address to which no request goes.
-	otherKey = regexp.MustCompile(`xdebug|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
+	// ignoredKey matches keys that requests do not depend on: telemetry, allow lists, listen addresses and
+	// credentials.
+	ignoredKey = regexp.MustCompile(`xdebug|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
 		`app(lication)?insights|new_?relic|posthog|pushgateway|kube-dns|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
@@ -64,17 +69,21 @@ var (
 	reference   = regexp.MustCompile(`\$\{[^{}]*\}`)
 )
 
+// isAddress reports whether a key suggests an address that the workload calls.
 func isAddress(key string) bool {
-	return addressKey.MatchString(key) && !otherKey.MatchString(key) && !publicKey.MatchString(key)
+	return addressKey.MatchString(key) && !ignoredKey.MatchString(key) && !publicKey.MatchString(key)
 }
 
-// addresses returns those of a setting, in lower case.
+// addresses returns the candidate addresses in a setting, in lower case. It skips comments and the credentials in
+// URLs.
 func (s Setting) addresses() (all []Address) {
 	key := s.key()
-	if bare, isPath := strings.CutSuffix(key, "_file"); isPath && isAddress(bare) && s.Value != "" { // as with Docker's secrets
+	bare, isPath := strings.CutSuffix(key, "_file")
+	isInSecretFile := isPath && isAddress(bare) && s.Value != "" // such as DB_URL_FILE with Docker secrets
+	if isInSecretFile {
 		return []Address{{Host: Unknown, key: bare}}
 	}
-	if otherKey.MatchString(key) && !s.isFile() {
+	if ignoredKey.MatchString(key) && !s.isFile() {
 		return nil
 	}
 	text := reference.ReplaceAllLiteralString(strings.ToLower(s.Value), Unknown)
@@ -92,13 +101,16 @@ func (s Setting) addresses() (all []Address) {
 // contextBytes is how far before a word its scheme or directive is sought. It keeps the time for a long line linear.
 const contextBytes = 48
 
-// addressesIn returns the words of a line that are in a URL, before a port, or the value of a key
-// such as host. It takes and returns the key that applies to the next word.
+// addressesIn returns the words of a line that are the host of a URL, precede a port, or are the value of a key
+// such as "host". It works on any configuration format by tracking the most recent key. key is the one in effect
+// at the start of the line, and next is the one to pass with the following line.
 func addressesIn(line, key string) (all []Address, next string) {
 	for _, at := range token.FindAllStringIndex(line, -1) {
 		before, word, after := line[max(0, at[0]-contextBytes):at[0]], line[at[0]:at[1]], line[at[1]:]
-		a, rest := Address{Host: strings.TrimSuffix(word, "."), key: key, scheme: schemeOf(before)}, strings.TrimLeft(after, `"' `)
-		inURL, number := a.scheme != "", port.FindStringSubmatch(after)
+		a := Address{Host: strings.TrimSuffix(word, "."), key: key, scheme: schemeOf(before)}
+		rest := strings.TrimLeft(after, `"' `)
+		inURL := a.scheme != ""
+		number := port.FindStringSubmatch(after)
 		hasPort := number != nil
 		if hasPort {
 			a.Port = number[1]
@@ -107,19 +119,23 @@ func addressesIn(line, key string) (all []Address, next string) {
 		isScheme := strings.HasPrefix(after, "://") || strings.HasPrefix(after, "+") || word == "jdbc" || word == "tcp"
 		isConstant := strings.HasPrefix(rest, ",") && strings.HasSuffix(word, "_host") // as in PHP's define
 		isKey := word[0] == '-' || strings.HasPrefix(rest, "=") || strings.HasPrefix(rest, ":") || isConstant
+		isHost := inURL || hasPort
 		switch {
-		case word == "-" || isScheme: // the mark of a list
-		case !inURL && !hasPort && isKey:
+		case word == "-" || isScheme: // "-" starts a YAML list item
+		case isKey && !isHost:
 			key = word
 		default:
 			followsDirective := strings.HasSuffix(before, " ") && directive.MatchString(before)
 			a.isSure = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
 			isMarked := a.isSure || hasPort || followsDirective || addressKey.MatchString(key)
 			isPlausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/")
-			if isPlausible && !otherKey.MatchString(key) && !a.isForBrowsers() {
+			isCalled := isPlausible && !ignoredKey.MatchString(key) && !a.isForBrowsers()
+			if isCalled {
 				all = append(all, a)
 			}
-			if !hasPort && !strings.HasPrefix(rest, ",") && !(strings.HasPrefix(line, "- ") && rest == "") {
+			isListItem := strings.HasPrefix(line, "- ") && rest == ""
+			keyContinues := hasPort || strings.HasPrefix(rest, ",") || isListItem // more hosts may follow
+			if !keyContinues {
 				key = ""
 			}
 		}
@@ -127,7 +143,7 @@ func addressesIn(line, key string) (all []Address, next string) {
 	return all, key
 }
 
-// schemeOf returns that of the URL whose host follows a text, or "".
+// schemeOf returns the URL scheme at the end of the text before a host, or "" if the host is not in a URL.
 func schemeOf(before string) string {
 	switch {
 	case strings.HasSuffix(before, "@tcp("): // of Go's driver
@@ -141,11 +157,13 @@ func schemeOf(before string) string {
 	return Unknown
 }
 
-// IsLocal tells whether an address leads to the caller's own machine.
+// IsLocal reports whether an address leads to the caller's own machine.
 func (a Address) IsLocal() bool {
 	return listed("localhost 127.0.0.1 0.0.0.0", a.Host) || strings.HasSuffix(a.Host, ".localhost")
 }
 
+// isForBrowsers reports whether an address has a key such as PUBLIC_URL, and is not a URL that only resolves
+// internally.
 func (a Address) isForBrowsers() bool {
 	isInternal := a.scheme != "" && !a.IsLocal() && !strings.ContainsAny(a.Host, "."+Unknown)
 	return publicKey.MatchString(a.key) && !isInternal
@@ -153,15 +171,18 @@ func (a Address) isForBrowsers() bool {
 
 var backendKey = wordAmong(`api|backend|gateway|graphql|service`)
 
-// IsOfBackend tells an address to which requests go from one that is only shown, such as a link to the application itself.
+// IsOfBackend reports whether an address appears to belong to an API or a store, unlike a link that is only
+// displayed.
 func (a Address) IsOfBackend() bool { return backendKey.MatchString(a.key) || a.store() != nil }
 
-// IsLink tells by its key that an application shows an address or listens on it, and does not call it.
+// IsLink reports whether the key marks an address that the application displays or listens on, but does not call.
 func (a Address) IsLink() bool { return linkKey.MatchString(a.key) }
 
 // protocol returns the store whose protocol an address speaks, or nil.
 func (a Address) protocol() *store {
-	if named := storeNamed(stores, a.scheme); named != nil || a.isWeb() || listed(ambiguousPorts, a.Port) {
+	named := storeNamed(stores, a.scheme)
+	isPortMisleading := a.isWeb() || listed(ambiguousPorts, a.Port)
+	if named != nil || isPortMisleading {
 		return named
 	}
 	return storeAtPort(a.Port)
@@ -173,7 +194,7 @@ func (a Address) isWeb() bool { return listed("http https ws wss grpc", a.scheme
 func (a Address) store() *store {
 	named := cmp.Or(a.protocol(), storeNamed(stores, a.key), storeNamed(stores, a.Host))
 	if !a.isWeb() {
-		return cmp.Or(named, storeAtPort(a.Port), storeOfKey(a.key), storeNamed(sorts, a.Host))
+		return cmp.Or(named, storeAtPort(a.Port), storeOfKey(a.key), storeNamed(genericStores, a.Host))
 	}
 	if speaksHTTP := named != nil && listed(OtherStore+" sqs etcd", named.kind); speaksHTTP {
 		return named
@@ -182,4 +203,6 @@ func (a Address) store() *store {
 }
 
 // storeOfKey returns the store that the name of a setting is about, or nil.
-func storeOfKey(key string) *store { return cmp.Or(storeNamed(stores, key), storeNamed(sorts, key)) }
+func storeOfKey(key string) *store {
+	return cmp.Or(storeNamed(stores, key), storeNamed(genericStores, key))
+}

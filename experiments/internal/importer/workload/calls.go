@@ -3,52 +3,59 @@ package workload
 import (
 	"cmp"
 	"crypto/sha256"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// MissingCall is a dependency whose target the files do not show.
+// MissingCall is a possible dependency whose target is not in the files. It becomes an entry of missing-calls in
+// the scenario and a question for the user. Until it is answered, a check that would pass is undecided.
 type MissingCall struct {
 	Name string // of the setting or source, as missing-calls lists it
 	Why  string // a clause, such as "the host in DB_HOST is not in the files"
-	// Kind is that of the system to which it probably leads. It is "" for a source that may hold any calls, or none.
+	// Kind is the probable scenario kind of the target. It is "" for an unread source, which may hold any number of
+	// addresses.
 	Kind string
 	// Likely is the workload to which it probably leads, or "".
 	Likely string
-	// OfRedundancy tells that the target is known, but may survive less than the scenario says. No trace answers that.
+	// OfRedundancy means that the target is known, but may be less redundant than the scenario says. Traces cannot
+	// resolve such a question.
 	OfRedundancy bool
 
-	store  *store
-	isHint bool // no address, but a sign of a store, which any call to such a store explains
+	store  *store // the probable product, or nil
+	isHint bool   // inferred from a setting such as DB_PASSWORD; dropped if the workload calls a matching store
 }
 
-// OutsideStore is one at a host that the files do not describe, such as a managed database.
+// OutsideStore is an external store, such as a managed database: its address is known, but the files do not define
+// it.
 type OutsideStore struct {
-	Setting string // that has its address
+	Setting string // the name of the setting with its address
 	Program
-	Host [sha256.Size]byte // a digest, which only tells whether two are the same
+	Host [sha256.Size]byte // hashed, so that hosts can be compared but never printed
 }
 
-// CouldBe tells whether a program is of the same sort.
+// CouldBe reports whether p is a product that the store's address could refer to.
 func (s OutsideStore) CouldBe(p Program) bool { return s.store.couldBe(p) }
 
 // Resolver returns the workloads to which an address leads. For an alias of an outside host it returns that host.
 type Resolver func(Address) (found []*Workload, alias string)
 
-// Call adds a call, once.
+// Call records that w calls to. Duplicates, calls to itself and calls to telemetry are ignored.
 func (w *Workload) Call(to *Workload) {
-	if i, found := slices.BinarySearch(w.Calls, to.Name); !found && to != w && to.Role != Telemetry {
+	isDependency := to != w && to.Role != Telemetry
+	if i, found := slices.BinarySearch(w.Calls, to.Name); !found && isDependency {
 		w.Calls = slices.Insert(w.Calls, i, to.Name)
 	}
 }
 
 var notInName = regexp.MustCompile(`[^\w-]+`)
 
-// missingMax is how many missing calls of a workload are named.
+// missingMax limits the missing calls listed per workload, to keep the questions readable. One entry covers the
+// rest.
 const missingMax = 50
 
-// Miss adds a missing call, once. Its name becomes fit for a dotted path.
+// Miss records a missing call, unless one has the same name. The name is sanitized for use in a dotted key path.
 func (w *Workload) Miss(call MissingCall) {
 	call.Name = cmp.Or(strings.Trim(notInName.ReplaceAllString(call.Name, "-"), "-"), "settings")
 	if len(w.MissingCalls) >= missingMax {
@@ -60,7 +67,7 @@ func (w *Workload) Miss(call MissingCall) {
 	}
 }
 
-// DoubtRedundancy adds a missing call that is OfRedundancy.
+// DoubtRedundancy records a question about whether w or one of its dependencies really survives a single failure.
 func (w *Workload) DoubtRedundancy(name, why string) {
 	w.Miss(MissingCall{Name: name, Why: why, OfRedundancy: true})
 }
@@ -68,7 +75,8 @@ func (w *Workload) DoubtRedundancy(name, why string) {
 // settingsMax bounds the time for one container. Real ones have a few hundred settings at most.
 const settingsMax = 10_000
 
-// Follow adds what the addresses in some settings tell: calls, outside stores and missing calls.
+// Follow searches settings for addresses. An address that resolves to a workload becomes a call. Another address
+// that requests may depend on becomes an external store or a missing call.
 func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	if w.Product != "" || w.Role == Sentinel {
 		w.Replication.Read(settings)
@@ -80,14 +88,15 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	w.Settings = append(w.Settings, settings[:min(len(settings), settingsMax)]...)
 	database := databaseIn(settings)
 	for _, s := range settings[:min(len(settings), settingsMax)] {
-		var last *Address // that led nowhere
+		var last *Address // the setting's most recent unresolved dependency
 		isExplained := false
 		for _, a := range s.addresses() {
 			found, alias := resolve(a)
 			for _, to := range found {
 				w.follow(s, a, to)
 			}
-			if a.Host = cmp.Or(alias, a.Host); found == nil && s.isDependency(a) {
+			a.Host = cmp.Or(alias, a.Host)
+			if found == nil && s.isDependency(a) {
 				// Several hosts of one key are the members of one cluster.
 				if isMember := last != nil && a.key == last.key && a.scheme == "" && !s.isFile(); !isMember {
 					w.followUnknown(s, a, database)
@@ -103,36 +112,44 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	}
 }
 
+// follow records the call for an address that resolved to a workload. It adds a question if the scenario will
+// misrepresent the call, for example because the target is excluded.
 func (w *Workload) follow(s Setting, a Address, to *Workload) {
+	mayNeedTelemetry := to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector")
+	// The Sentinels run in the target's pods, so only a Redis port or scheme suggests that they are bypassed.
+	mayBypassSentinels := to.Sentinels > 0 && a.protocol() != nil && !to.Operated
 	switch {
 	case to == w:
 		w.knowsOwnAddress = w.knowsOwnAddress || !a.IsLocal()
 		return
-	case to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector"):
-		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is left out as telemetry"})
+	case mayNeedTelemetry:
+		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is excluded as telemetry", to.Name)})
 	case w.mayNeedTool(a, to) && !s.isFile():
-		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is taken for a tool"})
+		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is classified as a tool", to.Name)})
 	case s.namesOnePod(a, to):
-		w.DoubtRedundancy(s.title(), s.title()+" names one pod of "+to.Name+", but in the scenario the others can stand in for it")
-	case to.Sentinels > 0 && a.protocol() != nil && !to.Operated: // they are in its pods, so a host alone may mean them
+		w.DoubtRedundancy(s.title(), fmt.Sprintf("%s names one pod of %q, but in the scenario the other pods can take over", s.title(), to.Name))
+	case mayBypassSentinels:
 		w.missSentinelsOf(to)
 	}
 	w.Call(to)
 	to.Replication.MajorityWrites = to.Replication.MajorityWrites || strings.Contains(s.Value, "w=majority")
 	if !w.Role.IsAuxiliary() {
-		to.isAddressed, to.spokenTo = true, cmp.Or(to.spokenTo, a.protocol())
+		to.isAddressed, to.calledAs = true, cmp.Or(to.calledAs, a.protocol())
 	}
 }
 
-// mayNeedTool tells that a service has the address of something that is left out.
-// That may be a service which only has the name of a tool.
+// mayNeedTool reports whether a service has the address of a tool or load generator. Those are excluded from the
+// scenario, but this one may be a real service that was misclassified by its name.
 func (w *Workload) mayNeedTool(a Address, to *Workload) bool {
-	return (to.Role == Tool || to.Role == Generator) && (w.Role == Server || w.Role == Worker) && !a.IsLink()
+	isTool := to.Role == Tool || to.Role == Generator
+	isService := w.Role == Server || w.Role == Worker
+	return isTool && isService && !a.IsLink()
 }
 
-// namesOnePod tells whether a setting knows only the first pod of a StatefulSet. The clients of
-// Kafka and its like learn of the others.
+// namesOnePod reports whether a setting ties the caller to the first pod of a StatefulSet. It is false for
+// products such as Kafka, whose clients discover the other members.
 func (s Setting) namesOnePod(a Address, to *Workload) bool {
 	isFixed := to.Product == "" || listed("postgres mysql redis rabbitmq", to.Product)
-	return isFixed && strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.") && a.Port != sentinelPort
+	namesOnlyFirst := strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.")
+	return isFixed && namesOnlyFirst && a.Port != sentinelPort
 }

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -16,9 +17,11 @@ const replicaWords = "replica replicas slave follower secondary standby read"
 // VotersLeast is the smallest number of voters, such as Sentinels, whose majority survives the loss of one.
 const VotersLeast = 3
 
-// JoinClusters makes one workload of those that are one store, such as a primary, its replicas and
-// their Sentinels. Calls to any of them lead to the whole. Only then can it set [MissingCall.Likely].
-// A cluster stays apart if it would lose a name that is in use.
+// JoinClusters merges the workloads that form one store, such as a primary, its replicas and their Sentinels, and
+// redirects calls to the merged workload. It then sets [MissingCall.Likely], which needs the final names.
+//
+// A cluster is not merged if that would remove a workload that the user's corrections refer to, as reported by
+// isInUse.
 func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	for _, members := range clusters {
@@ -31,15 +34,17 @@ func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Worklo
 			for _, w := range members {
 				headOf[w.Name], joined = w.Name, append(joined, w.apart())
 			}
-			notes = append(notes, members[1+i].Name+" seems to be one cluster with "+members[0].Name+", but the corrections name it. So the members stay apart, and none stands in for another.")
+			notes = append(notes, fmt.Sprintf("%q seems to be one cluster with %q, but the corrections refer to it by name. "+
+				"So the members stay separate systems, with no failover between them.", members[1+i].Name, members[0].Name))
 			continue
 		}
 		var names []string
 		for _, w := range members {
 			headOf[w.Name], names = members[0].Name, append(names, w.Name)
 		}
-		if joined = append(joined, join(members)); len(members) > 1 {
-			notes = append(notes, words.List(names, "and")+" are taken for one cluster, "+names[0]+".")
+		joined = append(joined, join(members))
+		if len(members) > 1 {
+			notes = append(notes, fmt.Sprintf("%s are modelled as one cluster, %q.", words.List(words.Quoted(names), "and"), names[0]))
 		}
 	}
 	for i := range joined {
@@ -58,7 +63,8 @@ func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Worklo
 	return joined, notes
 }
 
-// missSentinels asks about the callers that know a fixed primary, but not the Sentinels that replace it.
+// missSentinels raises a question for each caller that has the address of a Redis primary but not of its
+// Sentinels.
 func missSentinels(all []Workload, members []*Workload) {
 	primary := members[0]
 	if len(members) < 2 || members[len(members)-1].Role != Sentinel {
@@ -80,7 +86,7 @@ func (s Setting) mentionsSentinels() bool {
 func (w *Workload) missSentinelsOf(redis *Workload) {
 	// A proxy finds the primary by its own health checks.
 	if isClient := w.Product == "" && w.Role != Sentinel && w.Role != Proxy; isClient && !w.knowsSentinels {
-		w.DoubtRedundancy("sentinels", "it has the address of "+redis.Name+" but not of its Sentinels, so it may not follow a failover")
+		w.DoubtRedundancy("sentinels", fmt.Sprintf("it has the address of %q but not of its Sentinels, so it may not follow a failover", redis.Name))
 	}
 }
 
@@ -95,7 +101,9 @@ func clustersOf(all []Workload) (clusters [][]*Workload) {
 		taken[first] = true
 		for next := 0; next < len(members); next++ {
 			for i := range all {
-				if w := &all[i]; !taken[i] && (areOneStore(members[next], w) || areOneStore(w, members[next])) {
+				w := &all[i]
+				isNewMember := !taken[i] && (areOneStore(members[next], w) || areOneStore(w, members[next]))
+				if isNewMember {
 					members, taken[i] = append(members, w), true
 				}
 			}
@@ -117,27 +125,33 @@ func (w *Workload) rank() int {
 	return 0
 }
 
+// areOneStore reports whether member appears to belong to the same cluster as head, as its Sentinel, replica or
+// peer. The evidence is heuristic: similar names, and member having head's address. The relation is not symmetric.
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
 	hasSameProduct := member.Product != "" && member.Product == head.Product && member.store == head.store
 	isAlike := hasSameProduct && member.IsCoordinator() == head.IsCoordinator() && !member.Replication.namesOtherSet(head.Replication)
-	if !isWatched && !isAlike || member.Namespace != head.Namespace || member.Operated || head.Operated {
+	// An operator's resource already describes its whole cluster.
+	mayJoin := (isWatched || isAlike) && member.Namespace == head.Namespace && !member.Operated && !head.Operated
+	if !mayJoin {
 		return false
 	}
 	knows, hasSameStem := slices.Contains(member.Calls, head.Name), stem(member.Name) == stem(head.Name)
 	switch {
 	case isWatched:
-		return knows || len(member.Calls) == 0 && (hasSameStem || stem(member.Name) == "")
+		matchesByName := len(member.Calls) == 0 && (hasSameStem || stem(member.Name) == "")
+		return knows || matchesByName
 	case member.rank() > head.rank():
 		return knows || hasSameStem
 	}
-	// Two databases may know each other only because they share a file of variables.
 	sharesCoordinator := member.Product == "kafka" && len(member.Calls) > 0 && slices.Equal(member.Calls, head.Calls)
-	isPeer := listed("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress
-	return hasSameStem && (knows && isPeer || sharesCoordinator || member.store != nil && member.Failover && head.Failover)
+	// Two unrelated databases that share an env file have each other's address, and also their own.
+	isPeer := knows && (listed("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress)
+	bothFailOver := member.store != nil && member.Failover && head.Failover
+	return hasSameStem && (isPeer || sharesCoordinator || bothFailOver)
 }
 
-// stem returns a name without what tells the members of a cluster apart.
+// stem removes numbers and member roles from a name: "redis" for both redis-master and redis-replica-2.
 func stem(name string) string {
 	var kept []string
 	for _, word := range wordsOf(name) {
@@ -148,7 +162,8 @@ func stem(name string) string {
 	return strings.Join(kept, "-")
 }
 
-// apart returns a member as a system of its own. An image with only a Sentinel holds no data, so that stays a service.
+// apart returns a cluster member as a separate system. A Sentinel that runs from a Redis image becomes a Redis.
+// One with a dedicated Sentinel image holds no data, so it stays a service.
 func (w *Workload) apart() Workload {
 	alone := *w
 	if w.Role == Sentinel && RoleOf(w.Image) != Sentinel {
@@ -157,6 +172,7 @@ func (w *Workload) apart() Workload {
 	return alone
 }
 
+// join merges a cluster into its first member, the primary. Sentinels and arbiters do not count as machines.
 func join(members []*Workload) Workload {
 	whole, sentinels := *members[0], members[0].Sentinels
 	for _, w := range members[1:] {
@@ -179,7 +195,8 @@ func join(members []*Workload) Workload {
 		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
 	}
 	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isManual })
-	whole.Failover = whole.Failover && !isManual || sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
+	sentinelsSurviveLoss := sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
+	whole.Failover = whole.Failover && !isManual || sentinelsSurviveLoss
 	whole.Pool = joinPools(members)
 	whole.shareControllerNodes()
 	return whole

@@ -5,14 +5,15 @@ import (
 	"strings"
 )
 
-// Conclude settles what only all workloads together show. A reader calls it once, when it has followed their settings.
+// Conclude refines roles, calls and missing calls with evidence that needs the whole call graph. Call it once,
+// after [Workload.Follow] has run for every workload.
 func Conclude(all []*Workload) {
 	named := make(map[string]*Workload, len(all))
 	for _, w := range all {
 		named[w.Name] = w
 		w.reviseProgram()
 	}
-	dropDirectories(all, named)
+	dropSharedAddresses(all, named)
 	for _, w := range all {
 		if w.Product != "" {
 			w.keepOnlyCoordinator()
@@ -28,23 +29,27 @@ func Conclude(all []*Workload) {
 	}
 }
 
-// reviseProgram believes the callers of a workload more than its name.
+// reviseProgram corrects a guess from how the workload is called. A supposed job that receives requests is a
+// server, and an unknown server that is called with a store's protocol is that store.
 func (w *Workload) reviseProgram() {
 	isWanted := w.isAddressed || w.Exposed
-	if isWanted && w.Sign != "" && w.Role == Job {
+	isGuessedJob := w.Sign != "" && w.Role == Job
+	if isWanted && isGuessedJob {
 		w.Role, w.Sign = Server, ""
 		if w.store != nil {
 			w.Product = w.store.kind
 		}
 	}
-	// One that calls others may be a connection pooler.
-	if w.spokenTo != nil && w.Product == "" && w.Role == Server && w.Calls == nil && w.Outside == nil {
-		w.Program = Program{Product: w.spokenTo.kind, Sign: "the address by which it is called", store: w.spokenTo}
+	isUnidentified := w.Product == "" && w.Role == Server
+	isLeaf := w.Calls == nil && w.Outside == nil // otherwise it may be a connection pooler
+	isStore := w.calledAs != nil && isUnidentified && isLeaf
+	if isStore {
+		w.Program = Program{Product: w.calledAs.kind, Sign: "the address by which it is called", store: w.calledAs}
 	}
 }
 
-// reviseMailCatcher keeps one to which a service sends mail, because requests may need the real server.
-// Its ports and the routes of proxies lead to its page for developers.
+// reviseMailCatcher keeps a mail catcher only if a service sends mail to it, because it then represents a real
+// mail server. Its published ports and proxy routes serve only its developer UI, so they are dropped.
 func (w *Workload) reviseMailCatcher(all []*Workload) {
 	w.Exposed, w.Published = false, false
 	hasSender := false
@@ -59,8 +64,8 @@ func (w *Workload) reviseMailCatcher(all []*Workload) {
 	}
 }
 
-// callDependencies adds the calls that the order of the start suggests. Who waits for a job, such
-// as a migration, needs the stores that it prepares.
+// callDependencies infers calls from startup dependencies. A workload that waits for a job, such as a migration,
+// is assumed to call the stores that the job uses.
 func (w *Workload) callDependencies(named map[string]*Workload) {
 	for _, name := range w.DependsOn {
 		switch to := named[name]; {
@@ -77,7 +82,7 @@ func (w *Workload) callDependencies(named map[string]*Workload) {
 	}
 }
 
-// uses tells a dependency for requests from one that only orders the start.
+// uses reports whether w needs a startup dependency to serve requests, and not merely to start in the right order.
 func (w *Workload) uses(dependency *Workload) bool {
 	callsBack := w.Role != Proxy && dependency.Product == "" && slices.Contains(dependency.Calls, w.Name)
 	// A worker waits for the web server because that migrates the database.
@@ -89,31 +94,35 @@ func (w *Workload) isBackground() bool {
 	return (w.Role == Worker || w.Role == Scheduler) && !w.Published && !w.Exposed
 }
 
-// dropDirectories removes the calls among services that all get the same list of addresses, their
-// own included. Such a list does not tell who calls whom. But an entry point needs the others somehow.
-func dropDirectories(all []*Workload, named map[string]*Workload) {
-	hasDirectory := func(w *Workload) bool { return w.knowsOwnAddress && w.Product == "" }
+// dropSharedAddresses removes the mutual calls between services that all receive the same list of addresses, as
+// from a shared env file. Such a list is recognized by containing the service's own address, and does not show who
+// calls whom, so a missing call replaces them. Calls from an entry point to internal services are kept.
+func dropSharedAddresses(all []*Workload, named map[string]*Workload) {
+	hasSharedList := func(w *Workload) bool { return w.knowsOwnAddress && w.Product == "" }
 	kept := map[*Workload][]string{}
 	for _, w := range all {
 		// A worker runs the code of its web server, and gets that one's address with its settings.
 		w.Calls = slices.DeleteFunc(w.Calls, func(name string) bool {
-			return w.isBackground() && w.Image != "" && w.Image == named[name].Image && hasDirectory(named[name])
+			isItsWorker := w.isBackground() && w.Image != "" && w.Image == named[name].Image
+			return isItsWorker && hasSharedList(named[name])
 		})
 		kept[w] = slices.DeleteFunc(slices.Clone(w.Calls), func(name string) bool {
 			to := named[name]
 			leadsInward := (w.Exposed || w.Published) && !to.Exposed && !to.Published
-			return hasDirectory(w) && hasDirectory(to) && slices.Contains(to.Calls, w.Name) && !leadsInward
+			isMutual := hasSharedList(w) && hasSharedList(to) && slices.Contains(to.Calls, w.Name)
+			return isMutual && !leadsInward
 		})
 	}
 	for _, w := range all {
 		if len(kept[w]) < len(w.Calls) {
 			w.Calls = kept[w]
-			w.Miss(MissingCall{Name: "shared-addresses", Why: "several services get each other's addresses, which does not tell who calls whom"})
+			w.Miss(MissingCall{Name: "shared-addresses", Why: "several services get each other's addresses, so the files do not show who calls whom"})
 		}
 	}
 }
 
-// dropExplainedHints leaves one hint for each store that nothing else accounts for.
+// dropExplainedHints removes each hint (see MissingCall.isHint) that a known store, another missing call or an
+// earlier hint accounts for. For example, DB_PASSWORD raises no question if the workload calls a database.
 func (w *Workload) dropExplainedHints(named map[string]*Workload) {
 	known := w.storesBehind(named)
 	for _, name := range w.Calls {
@@ -150,7 +159,7 @@ func (w *Workload) storesBehind(named map[string]*Workload) (all []Program) {
 	return all
 }
 
-// guessTargets tells where a missing call probably leads, if a single workload fits.
+// guessTargets sets Likely on each missing call that exactly one workload matches.
 func (w *Workload) guessTargets(all []Workload) {
 	for i := range w.MissingCalls {
 		m := &w.MissingCalls[i]
@@ -169,11 +178,16 @@ func (w *Workload) guessTargets(all []Workload) {
 	}
 }
 
+// couldLeadTo reports whether a workload matches the missing call: by product for a store, and otherwise by name.
 func (m MissingCall) couldLeadTo(to *Workload) bool {
 	if m.store != nil {
 		return m.store.couldBe(to.Program) && to.Replication.Roles != OnlyControllers
 	}
-	return m.Kind != "" && !to.Role.IsAuxiliary() && Subject(m.Name) != "" && Subject(m.Name) == Subject(to.Name)
+	if m.Kind == "" || to.Role.IsAuxiliary() {
+		return false
+	}
+	subject := Subject(m.Name)
+	return subject != "" && subject == Subject(to.Name)
 }
 
 // addressWords end the names of settings with an address.
@@ -191,7 +205,8 @@ func OutsideName(setting string) string {
 	return strings.Join(slices.DeleteFunc(wordsOf("outside "+setting), func(word string) bool { return listed(addressWords, word) }), "-")
 }
 
-// KnowsFurtherStore tells whether a job has the address of a store that none of some workloads is, or calls.
+// KnowsFurtherStore reports whether the job w has the address of a store that is not among all, and that no
+// workload in all calls or has a question about.
 func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
 	outside := slices.Clone(w.Outside)
 	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isHosted || m.isHint })

@@ -3,13 +3,16 @@
 //
 //	container ──Identify──▶ Program
 //	settings  ──Follow────▶ calls, outside stores, missing calls
-//	all of these ──Conclude──▶ what only the whole shows, such as a store that is known by its callers
+//	all of these ──Conclude──▶ corrections that need the whole call graph
 //
-// These are heuristics. Where they see a dependency but not its target, they record a [MissingCall],
-// and the user is asked.
+// A workload here is a set of containers, as in Kubernetes, and becomes a system in the scenario. A store is
+// a database, cache or message broker.
+//
+// All of this is heuristic. A dependency whose target is unknown is recorded as a [MissingCall], which becomes
+// a question for the user. Functions whose names start with "miss" or "doubt" record such questions.
 //
 // # Privacy
 //
-// Only the [Settings] of a [Workload] hold values, and they do not print. Its other fields have the names of
-// settings and of other workloads, but not even a host.
+// Only the [Settings] of a [Workload] hold configuration values, and they do not print. The other fields hold
+// the names of settings and of workloads, but never a host.
 package workload

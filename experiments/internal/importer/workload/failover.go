@@ -1,15 +1,16 @@
 package workload
 
 import (
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// electing has the signs of automatic failover, by product. They are from the manuals of MongoDB, Patroni,
+// failoverSigns has the signs of automatic failover, by product. They are from the manuals of MongoDB, Patroni,
 // Spilo and repmgr, and from Bitnami's scripts.
-var electing = map[string]struct {
+var failoverSigns = map[string]struct {
 	program    *regexp.Regexp // in the name of the image, or the command
 	setting    *regexp.Regexp
 	plainImage string // the official one, which ignores such settings
@@ -22,15 +23,16 @@ var electing = map[string]struct {
 	},
 	"mongodb": {
 		program: regexp.MustCompile(`--replset|replsetname`),
-		// The name of a set starts none. Bitnami's chart sets the mode in a script, so only the first primary's host shows.
+		// A replica set name alone does not enable replication. Bitnami's chart sets the mode in a script, so there only
+		// the initial primary's host is visible.
 		setting:    regexp.MustCompile(`^mongodb_(replica_set_mode|initial_primary_host)=.`),
 		plainImage: "mongo",
 	},
 }
 
-// Elects tells whether the replicas of a product in such containers choose a new primary by themselves.
+// Elects reports whether the container runs the product with automatic failover.
 func (c Container) Elects(product string) bool {
-	signs, canElect := electing[product]
+	signs, canElect := failoverSigns[product]
 	if !canElect {
 		return false
 	}
@@ -42,33 +44,37 @@ func (c Container) Elects(product string) bool {
 	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.key() + "=" + s.Value) })
 }
 
-// missOtherMembers asks about the callers that know only one member of a PostgreSQL that fails over.
+// missOtherMembers raises a question for each caller that has the address of only one member of a PostgreSQL
+// cluster with automatic failover.
 func missOtherMembers(all []Workload, members []*Workload) {
-	if len(members) < 2 || members[0].Product != "postgres" || !members[0].Failover {
+	failsOver := len(members) > 1 && members[0].Product == "postgres" && members[0].Failover
+	if !failsOver {
 		return
 	}
 	for i := range all {
 		caller := &all[i]
 		known := slices.DeleteFunc(slices.Clone(members), func(w *Workload) bool { return !slices.Contains(caller.Calls, w.Name) })
 		if len(known) == 1 && caller.Product == "" {
-			caller.DoubtRedundancy("new-primary", "it has the address of "+known[0].Name+" alone, so it may not follow a failover")
+			caller.DoubtRedundancy("new-primary", fmt.Sprintf("it has only the address of %q, so it may not follow a failover", known[0].Name))
 		}
 	}
 }
 
-// keepOnlyCoordinator drops the unknown addresses of a store, whose own credentials are no sign of another.
-// But Patroni demotes its primary when it loses the store of its leader lock.
+// keepOnlyCoordinator clears the unresolved dependencies of a store, because settings such as POSTGRES_PASSWORD
+// describe the store itself. The exception is Patroni's etcd or ZooKeeper: without its leader lock, the primary is
+// demoted.
 func (w *Workload) keepOnlyCoordinator() {
 	const coordinators = "etcd zookeeper"
 	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return listed(coordinators, s.Product) })
 	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return listed(coordinators, m.Kind) && !m.isHint })
 	w.MissingCalls, w.Outside = nil, nil
-	if w.Product == "postgres" && w.Failover && (isOutside || isUnknown) {
-		w.DoubtRedundancy(w.Name+"-coordinator", "the primary of "+w.Name+" needs an etcd or ZooKeeper that is not in the files")
+	needsAbsentCoordinator := w.Product == "postgres" && w.Failover && (isOutside || isUnknown)
+	if needsAbsentCoordinator {
+		w.DoubtRedundancy(w.Name+"-coordinator", fmt.Sprintf("the primary of %q needs an etcd or ZooKeeper that is not in the files", w.Name))
 	}
 }
 
-// isArbiter tells whether a member of a replica set votes, but keeps no data.
+// isArbiter reports whether a member of a replica set votes, but keeps no data.
 func (w *Workload) isArbiter() bool {
 	return w.Product == "mongodb" && (w.Replication.onlyVotes || slices.Contains(wordsOf(w.Name), "arbiter"))
 }

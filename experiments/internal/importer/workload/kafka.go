@@ -10,7 +10,7 @@ import (
 type KafkaRoles int
 
 const (
-	OnlyBrokers KafkaRoles = iota // also if the files do not tell
+	OnlyBrokers KafkaRoles = iota // also if the files do not say
 	OnlyControllers
 	Combined // a process is both
 )
@@ -26,24 +26,29 @@ func KafkaRolesOf(roles string) KafkaRoles {
 	return OnlyControllers
 }
 
-// shareControllerNodes puts the controllers of a Kafka on the machines of its brokers, where the loss of one
-// then takes a broker and the majority that would replace it. With more voters, separate machines do alike.
+// shareControllerNodes puts Kafka's combined brokers and controllers on one node pool if there are fewer than
+// three controllers. One machine failure then takes down both a broker and the quorum that would replace it. With
+// more controllers the quorum survives, so separate machines give the same result.
 func (w *Workload) shareControllerNodes() {
 	hasFewVoters := w.Replication.Voters > 0 && w.Replication.Voters < VotersLeast
-	if w.Replication.Roles == Combined && hasFewVoters && w.Machines > 1 && w.Pool == nil {
+	needsPool := w.Replication.Roles == Combined && hasFewVoters && w.Machines > 1
+	if needsPool && w.Pool == nil {
 		w.Pool = &Pool{Name: w.Name + "-nodes", Machines: w.Machines}
 	}
 }
 
-// IsCoordinator tells whether a workload can be what chooses the leaders of a Kafka.
+// IsCoordinator reports whether a workload can elect Kafka's leaders: ZooKeeper, or dedicated KRaft controllers.
 func (w *Workload) IsCoordinator() bool {
 	return w.Product == "zookeeper" || w.Product == "kafka" && w.Replication.Roles == OnlyControllers
 }
 
-// countVoters takes those of a Kafka from its ZooKeeper or its dedicated controllers.
+// countVoters sets the number of a Kafka cluster's voters from the ZooKeeper or dedicated controllers that it
+// calls.
 func (w *Workload) countVoters(all []Workload) {
 	for i := range all {
-		if other := &all[i]; w.Product == "kafka" && other.IsCoordinator() && slices.Contains(w.Calls, other.Name) {
+		other := &all[i]
+		isItsCoordinator := w.Product == "kafka" && other.IsCoordinator() && slices.Contains(w.Calls, other.Name)
+		if isItsCoordinator {
 			w.Replication.Voters = min(other.Machines, cmp.Or(w.Replication.Voters, other.Machines))
 			other.IsAbsorbed = other.Product == w.Product
 		}

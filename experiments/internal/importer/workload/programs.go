@@ -14,19 +14,19 @@ const (
 	Server    Role = iota // also a store, and whatever is not known
 	Proxy                 // passes requests or queries on
 	Worker                // takes its work from a broker or a store
-	Scheduler             // works by the clock
+	Scheduler             // runs periodic tasks
 	Sentinel              // promotes a replica of Redis
-	Generator             // plays users
+	Generator             // generates test load
 	Job                   // runs once, such as a migration
 	Tool                  // serves operators, such as a console for a database
 	Telemetry
 	MailCatcher // stands in for a mail server, and shows the mail to developers
 )
 
-// IsAuxiliary tells that no request of a user depends on a program.
+// IsAuxiliary reports whether no request of a user depends on a program.
 func (r Role) IsAuxiliary() bool { return r == Generator || r == Job || r == Tool || r == Telemetry }
 
-// Container has the signs by which a program is known.
+// Container is the evidence from which [Identify] recognizes a program.
 type Container struct {
 	Name     string
 	Image    string
@@ -41,7 +41,7 @@ type Container struct {
 type Program struct {
 	Product string // its kind in nines, such as postgres; "" for a service
 	Role    Role
-	// Sign is what the product or role was guessed from, such as "its port". It is "" if the image tells it.
+	// Sign is what the product or role was guessed from, such as "its port". It is "" if the image identifies it.
 	Sign string
 
 	store *store
@@ -49,8 +49,9 @@ type Program struct {
 
 const mailCatchers = `mailpit|mailhog|maildev|mailcatcher|smtp4dev`
 
-// imageRoles go by the name of an image without its tag. The names are from their makers' manuals and Compose files, or in common use.
-// A gateway with a database of its own, such as Kong, is no Proxy, because hints at a store are ignored in a proxy.
+// imageRoles assigns roles by image name, without the tag. The names are from the vendors' manuals and Compose
+// files, or in common use. A gateway with its own database, such as Kong, is not a Proxy, because a proxy's store
+// hints are ignored.
 var imageRoles = []struct {
 	role    Role
 	pattern *regexp.Regexp
@@ -73,7 +74,7 @@ var imageRoles = []struct {
 // assetWatchers rebuild styles and scripts beside a web server. A plain vite may be the front end itself.
 const assetWatchers = `^(yarn|npm run|pnpm) build\S*( --)? --watch|^\S*( rails)? ?tailwindcss.*watch|^(\./)?bin/(vite dev|\w+-dev-server)`
 
-// namedRoles go by the name of a container, or by its command. These are habits, so a match is only a guess.
+// namedRoles assigns roles by container name or command. These are only conventions, so a match is a guess.
 var namedRoles = []struct {
 	role          Role
 	name, command *regexp.Regexp
@@ -89,7 +90,7 @@ var namedRoles = []struct {
 var (
 	// A server often migrates before it listens, so a command is no sign of a job.
 	jobName = regexp.MustCompile(`(^|[-_])(init|setup|seed|seeder|migrate|migrations?|migrator|backups?|tests?)$|^(init|setup|migrate)[-_]`)
-	// clientCommand is one for which people borrow the image of a store.
+	// clientCommand matches client tools that are commonly run from a store's image.
 	clientCommand   = wordAmong(`psql|pg_dump|pg_dumpall|mysqldump|redis-cli|mongosh|mongoimport|mongorestore|mongo --host|kafka-topics|kafka-console|cqlsh`)
 	serverCommand   = wordAmong(`entrypoint|mongod|mysqld|mariadbd|exec postgres|(redis|valkey)-server|kafka-server-start|docker/run|run\.sh`)
 	sentinelCommand = regexp.MustCompile(`--sentinel($|\s)|(^|[\s/])(redis|valkey)-sentinel\s+\S+\.conf|start-sentinel`)
@@ -114,7 +115,7 @@ func repository(image string) (name, tag string) {
 	return folder + name, tag
 }
 
-// RoleOf returns the role that the name of an image tells, or Server.
+// RoleOf returns the role that an image name implies, or Server.
 func RoleOf(image string) Role {
 	name, _ := repository(image)
 	for _, known := range imageRoles {
@@ -125,7 +126,8 @@ func RoleOf(image string) Role {
 	return Server
 }
 
-// Identify tells which program a container runs.
+// Identify determines which program a container runs. It checks well-known images first, then evidence of a store,
+// then naming conventions. An unrecognized container is an ordinary service, the zero Program.
 func Identify(c Container) Program {
 	c.Name = strings.ToLower(c.Name)
 	if role := RoleOf(c.Image); role != Server {
@@ -135,10 +137,12 @@ func Identify(c Container) Program {
 	command := c.commandLine()
 	isRedis := found != nil && found.kind == "redis"
 	isClient := found != nil && clientCommand.MatchString(command) && !serverCommand.MatchString(command)
+	isSentinel := isRedis && (strings.Contains(c.Name, "sentinel") || sentinelCommand.MatchString(command))
+	isJob := len(c.Ports) == 0 && (isClient || jobName.MatchString(c.Name))
 	switch {
-	case isRedis && (strings.Contains(c.Name, "sentinel") || sentinelCommand.MatchString(command)) && !slices.Contains(c.Ports, "6379"):
+	case isSentinel && !slices.Contains(c.Ports, "6379"): // with that port it is also a Redis server
 		return Program{Role: Sentinel}
-	case len(c.Ports) == 0 && (isClient || jobName.MatchString(c.Name)):
+	case isJob:
 		return Program{Role: Job, Sign: "its name or command", store: found}
 	case found != nil:
 		return Program{Product: found.kind, Sign: sign, store: found}
@@ -158,7 +162,8 @@ func (c Container) commandLine() string {
 	return strings.ToLower(strings.Join(strings.Fields(strings.Join(c.Command, " ")), " "))
 }
 
-// store believes the command more than the image. That of Patroni also runs etcd and HAProxy.
+// store returns the store that the container runs, or nil, and the evidence (see Program.Sign). The command
+// overrides the image: Patroni's image, for example, is also used to run etcd and HAProxy.
 func (c Container) store() (found *store, sign string) {
 	program, _, _ := strings.Cut(c.commandLine(), " ")
 	program = path.Base(program)
@@ -174,7 +179,8 @@ func (c Container) store() (found *store, sign string) {
 	return c.storeOfSigns()
 }
 
-// storeOfImage also knows one repository with a tag for each program, as in demo:2.1-kafka.
+// storeOfImage recognizes a store by its image name, or by a tag that ends in the container's name, as in
+// demo:2.1-kafka.
 func (c Container) storeOfImage() *store {
 	name, tag := repository(c.Image)
 	names := []string{versionSuffix.ReplaceAllString(path.Base(serverSuffix.ReplaceAllString(name, "")), "")}
@@ -184,7 +190,7 @@ func (c Container) storeOfImage() *store {
 	return findStore(stores, func(s *store) bool { return anyListed(s.images, names) })
 }
 
-// storeOfSigns knows a store under an image of its own, and returns what shows it.
+// storeOfSigns recognizes a store in a custom image, and returns the evidence for it.
 func (c Container) storeOfSigns() (*store, string) {
 	var keys []string
 	for _, v := range c.Settings {
@@ -206,16 +212,20 @@ const webPorts = "80 443 3000 5000 8000 8080"
 // ambiguousPorts are also common among applications, for metrics or as the next free number.
 const ambiguousPorts = "9092 9200"
 
+// signOf returns the strongest evidence that the container runs the store s, or "". hasVariable means that it sets
+// one of the store's server variables. hasAddress means that it has a store's address, which suggests a client.
 func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 	image, _ := repository(c.Image)
 	names := wordsOf(c.Name + " " + path.Base(image))
 	hasProductName, hasDatabaseName := anyListed(s.words, names), anyListed("db database", names)
+	isNamedAsServer := hasProductName && !hasAddress
+	isPortConclusive := !anyListed(ambiguousPorts, c.Ports) || hasVariable || isNamedAsServer
 	switch {
 	case listed(s.images, c.Name) && !anyListed(webPorts, c.Ports):
 		return "its name"
 	case anyListed(webPorts, c.Ports):
 		return ""
-	case anyListed(s.ports, c.Ports) && (!anyListed(ambiguousPorts, c.Ports) || hasVariable || hasProductName && !hasAddress):
+	case anyListed(s.ports, c.Ports) && isPortConclusive:
 		return "its port"
 	case slices.ContainsFunc(c.Volumes, func(v string) bool { return listed(s.volumes, path.Clean(v)) }):
 		return "its volume"
@@ -223,7 +233,7 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 		return ""
 	case !hasAddress && anyListed(s.probes, strings.Fields(strings.Join(c.Probe, " "))):
 		return "its health check"
-	case hasVariable && (hasDatabaseName || hasProductName && !hasAddress):
+	case hasVariable && (hasDatabaseName || isNamedAsServer):
 		return "its name and variables"
 	case !hasAddress && endsInProduct(path.Base(image), s):
 		return "the name of its image"
@@ -231,7 +241,8 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 	return ""
 }
 
-// endsInProduct knows shop-postgres and redis-replica, but not mongo-express.
+// endsInProduct reports whether an image is named after the store s, like shop-postgres and redis-replica but
+// unlike mongo-express.
 func endsInProduct(image string, s *store) bool {
 	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return listed(memberWords+" db server custom", word) })
 	return len(words) > 0 && listed(s.images, words[len(words)-1])

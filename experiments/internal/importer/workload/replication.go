@@ -6,20 +6,20 @@ import (
 	"strings"
 )
 
-// Replication is what the files show of the copies that a store keeps. A number is 0 if they do not tell it.
+// Replication holds the replication settings of a store. A number is 0 if the files do not give it.
 type Replication struct {
-	Copies, InSync int64 // of a topic of Kafka, and those that a write needs
-	OffsetCopies   int64
+	Copies, InSync int64 // Kafka's replication factor and min.insync.replicas
+	OffsetCopies   int64 // the replication factor of Kafka's offsets topic
 	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
 	Roles          KafkaRoles
 	Quorum         int64  // of Sentinels
 	Arbiters       int64  // of MongoDB, beside its Machines
-	ArbiterZone    string // "" if the files do not tell
-	MajorityWrites bool   // a caller of MongoDB asks for them
-	QuorumQueues   bool   // are RabbitMQ's default
+	ArbiterZone    string // "" if the files do not say
+	MajorityWrites bool   // a MongoDB client uses w=majority
+	QuorumQueues   bool   // RabbitMQ's default queue type is quorum
 	HasPeers       bool   // a setting is about other members
 
-	onlyVotes bool
+	onlyVotes bool              // configured as a MongoDB arbiter
 	isManual  bool              // a setting keeps this member from being promoted
 	set       [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
 }
@@ -43,7 +43,7 @@ func digitSetting(name string) *regexp.Regexp {
 	return regexp.MustCompile(name + `\s*[=:]\s*["']?([1-9])\b`)
 }
 
-// Read adds what the settings of a store tell.
+// Read extracts replication settings from a store's variables, arguments and configuration files.
 func (r *Replication) Read(settings []Setting) {
 	numbers := map[*regexp.Regexp]*int64{copiesSetting: &r.Copies, inSyncSetting: &r.InSync, offsetsSetting: &r.OffsetCopies, sentinelsSetting: &r.Quorum}
 	for _, s := range settings {
@@ -69,18 +69,19 @@ func (r *Replication) Read(settings []Setting) {
 	}
 }
 
-// namesOtherSet tells that two stores name different replica sets, as shards do.
+// namesOtherSet reports whether two stores name different replica sets, as shards do.
 func (r Replication) namesOtherSet(other Replication) bool {
 	var unnamed [sha256.Size]byte
 	return r.set != other.set && r.set != unnamed && other.set != unnamed
 }
 
-// KnowsPeers tells whether anything suggests that the replicas of a store are members of a cluster.
+// KnowsPeers reports whether anything suggests that the replicas of a store are members of a cluster.
 func (w *Workload) KnowsPeers() bool {
 	return w.Replication.HasPeers || w.Failover || w.Sentinels > 0 || w.Calls != nil || w.rank() > 0
 }
 
-// joinPools returns the pool of a cluster whose members may each have their own. It is nil if no two need share a machine.
+// joinPools returns the node pool of a merged cluster whose members may be on different pools. It returns nil if
+// they are, and every replica can have a machine to itself.
 func joinPools(members []*Workload) *Pool {
 	var replicas, machines int64
 	pools := map[*Pool]int64{} // the replicas on each
@@ -90,7 +91,8 @@ func joinPools(members []*Workload) *Pool {
 		}
 	}
 	for pool, count := range pools {
-		if replicas += count; pool != nil {
+		replicas += count
+		if pool != nil {
 			count = min(count, pool.Machines)
 		}
 		machines += count

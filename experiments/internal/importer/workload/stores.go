@@ -12,12 +12,12 @@ const (
 	OtherBroker = "queue"
 )
 
-// IsBroker tells whether a kind hands messages to consumers.
+// IsBroker reports whether a kind hands messages to consumers.
 func IsBroker(kind string) bool {
 	return kind == "kafka" || kind == "rabbitmq" || kind == "sqs" || kind == OtherBroker
 }
 
-// store has the signs by which a product is known. Each text but kind is a list with blanks between.
+// store describes how to recognize a product. Every string except kind is a space-separated list.
 type store struct {
 	kind      string
 	images    string // the last part of their names
@@ -27,12 +27,14 @@ type store struct {
 	probes    string // the commands of health checks
 	variables string // that configure the server
 	volumes   string
-	// isHosted tells that its provider replicates one at an outside host, so that one machine would be a poor guess.
+	// isHosted marks products such as S3, which the provider replicates. An external one is not modelled as one
+	// machine.
 	isHosted bool
 }
 
+// listed reports whether a space-separated list contains a word.
 func listed(list, word string) bool {
-	return strings.Contains(list, word) && slices.Contains(strings.Fields(list), word) // the first is only quicker
+	return strings.Contains(list, word) && slices.Contains(strings.Fields(list), word) // the first test avoids an allocation
 }
 
 func anyListed(list string, words []string) bool {
@@ -102,12 +104,12 @@ var stores = []*store{
 	{kind: OtherBroker, images: "beanstalkd pulsar redpanda"},
 }
 
-// A setting such as DB_HOST tells only the sort of a store.
+// Generic stores, for settings such as DB_HOST that reveal a category but no product.
 var (
-	someDatabase = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds cloudsql connectionstrings"}
-	someCache    = &store{kind: "redis", words: "cache"}
-	someBroker   = &store{kind: OtherBroker, words: "broker brokers mq celery"}
-	sorts        = []*store{someCache, someBroker, someDatabase}
+	someDatabase  = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds cloudsql connectionstrings"}
+	someCache     = &store{kind: "redis", words: "cache"}
+	someBroker    = &store{kind: OtherBroker, words: "broker brokers mq celery"}
+	genericStores = []*store{someCache, someBroker, someDatabase}
 )
 
 // findStore returns the first of some stores that fits, or nil.
@@ -131,11 +133,12 @@ func storeAtPort(port string) *store {
 	return findStore(stores, func(s *store) bool { return listed(s.ports, port) })
 }
 
-// couldBe tells whether a program is what a setting about this store means.
+// couldBe reports whether a setting about the store s could refer to the program p.
 func (s *store) couldBe(p Program) bool {
 	switch s {
 	case someDatabase:
-		return listed("postgres mysql mongodb cassandra", p.Product) || p.store == s || p.store != nil && anyListed(p.store.words, otherDatabases)
+		isUnmodelledDatabase := p.store != nil && anyListed(p.store.words, otherDatabases)
+		return listed("postgres mysql mongodb cassandra", p.Product) || p.store == s || isUnmodelledDatabase
 	case someCache:
 		return p.Product == "redis" || p.Product == "memcached"
 	case someBroker:

@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	// linkKey is that of an address which an application shows or listens on, and does not call.
+	// linkKey matches keys of addresses that an application displays or listens on, but does not call.
 	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|agent|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
 		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
 		`mail[_.-]address$|xmlns|schemalocation|^href$`)
@@ -17,7 +17,7 @@ var (
 	// bucketSetting matches a variable, or a line of a file, that names an object store without its host.
 	bucketSetting = regexp.MustCompile(`(?im)^[\w. -]*(bucket|storage[_.-]?account)([_-]?name)? *[:=] *["']?[a-z$]`)
 	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
-	// sourceKey is that of a setting which holds or names further ones.
+	// sourceKey matches settings that embed or import further configuration, or name a cloud resource.
 	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$|(spanner|bigtable)_instance(_id)?$|pubsub_(topic|subscription)`)
 	// providerValue names a managed store without its host: a socket of Cloud SQL, or an account of Azure Storage.
 	providerValue = regexp.MustCompile(`/cloudsql/|AccountName=`)
@@ -28,12 +28,15 @@ var (
 	settingName = regexp.MustCompile(`^[\w.-]{1,100}$`)
 )
 
-// isDependency tells whether an address that leads to no workload is one that requests may need.
+// isDependency reports whether requests may depend on an address that resolves to no workload. The cases go from
+// strong evidence to weak: the less a word looks like an address, the more its key must look like one.
 func (s Setting) isDependency(a Address) bool {
 	isWholeValue := a.key == s.key() && s.Name != ""
-	isNoHost := listed("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || strings.HasSuffix(a.Host, ".db") && a.Port == "" && a.scheme == ""
+	isDatabaseFile := strings.HasSuffix(a.Host, ".db") && a.Port == "" && a.scheme == ""
+	isNoHost := listed("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || isDatabaseFile
+	hasLocalScheme := anyListed("file unix sqlite sqlite3", wordsOf(a.scheme))
 	switch {
-	case isNoHost || anyListed("file unix sqlite sqlite3", wordsOf(a.scheme)) || otherKey.MatchString(a.Host):
+	case isNoHost, hasLocalScheme, ignoredKey.MatchString(a.Host):
 		return false
 	case a.protocol() != nil:
 		return true
@@ -44,7 +47,8 @@ func (s Setting) isDependency(a Address) bool {
 	case isWholeValue && a.IsLink():
 		return false
 	case strings.Contains(a.Host, Unknown):
-		return plainKey.MatchString(a.key) || isWholeValue && (isAddress(a.key) && a.store() != nil || s.Value == UnknownAddress)
+		isHiddenAddress := isAddress(a.key) && a.store() != nil || s.Value == UnknownAddress
+		return certainAddressKey.MatchString(a.key) || isWholeValue && isHiddenAddress
 	case strings.Contains(s.Value, "upstream "+a.Host): // a name within the file of nginx
 		return false
 	case a.scheme != "":
@@ -52,17 +56,21 @@ func (s Setting) isDependency(a Address) bool {
 		isInternal := !dottedHost.MatchString(a.Host) || isWholeValue && a.scheme == "http"
 		return isAddress(a.key) || isProxied || isInternal || a.IsOfBackend()
 	case a.Port != "":
-		return isAddress(a.key) || (isWholeValue || strings.HasPrefix(a.key, "--")) && (a.IsOfBackend() || isUsualPort(a.Port))
+		isVariableOrFlag := isWholeValue || strings.HasPrefix(a.key, "--")
+		looksLikeServer := a.IsOfBackend() || isUsualPort(a.Port)
+		return isAddress(a.key) || isVariableOrFlag && looksLikeServer
 	case dottedHost.MatchString(a.Host):
-		return plainKey.MatchString(a.key) || strings.HasSuffix(a.key, "server")
+		return certainAddressKey.MatchString(a.key) || strings.HasSuffix(a.key, "server")
 	}
-	return isWholeValue && (strings.Contains(a.key, "host") || strings.HasSuffix(a.key, "_service")) || a.key == "host"
+	isHostVariable := isWholeValue && (strings.Contains(a.key, "host") || strings.HasSuffix(a.key, "_service"))
+	return isHostVariable || a.key == "host"
 }
 
-// isUsualPort tells a port from the version of an image, as in node:20.
+// isUsualPort reports whether a number is more likely a port than an image version, as in node:20.
 func isUsualPort(port string) bool { return len(port) >= len("1024") || listed(webPorts, port) }
 
-// title is what answers call a setting. A key within a value could be part of a secret, so it is never used.
+// title returns the setting's name for use in output. A key inside the value is never used, because it could be
+// part of a secret.
 func (s Setting) title() string {
 	switch {
 	case !settingName.MatchString(s.Name):
@@ -73,6 +81,8 @@ func (s Setting) title() string {
 	return strings.ToUpper(s.Name)
 }
 
+// followUnknown records a dependency that resolves to no workload: as an external store if it clearly is one, and
+// otherwise as a missing call. database is the product that a generic key such as DB_HOST refers to, or nil.
 func (w *Workload) followUnknown(s Setting, a Address, database *store) {
 	about := a.store()
 	if about == nil && !a.isWeb() {
@@ -82,13 +92,14 @@ func (w *Workload) followUnknown(s Setting, a Address, database *store) {
 		about = cmp.Or(database, about)
 	}
 	call := MissingCall{Name: s.title(), Kind: "service", store: about}
+	isExternalStore := about != nil && !about.isHosted && (dottedHost.MatchString(a.Host) || a.protocol() != nil)
 	switch {
 	case a.IsLocal():
 		w.hint(s, about)
 		return
 	case strings.Contains(a.Host, Unknown):
 		call.Why = "the host in " + s.title() + " depends on a variable or secret that the files do not give"
-	case about != nil && !about.isHosted && (dottedHost.MatchString(a.Host) || a.protocol() != nil):
+	case isExternalStore:
 		outside := OutsideStore{s.title(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
 		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
 			w.Outside = append(w.Outside, outside)
@@ -103,10 +114,11 @@ func (w *Workload) followUnknown(s Setting, a Address, database *store) {
 	w.Miss(call)
 }
 
-// outsideMax bounds the outside stores of a workload. More are a list of hosts, and not what each request needs.
+// outsideMax limits the external stores of a workload. It is a heuristic: more than this are probably a list of
+// hosts rather than dependencies of every request.
 const outsideMax = 10
 
-// databaseIn returns the product that a setting such as DB_PORT or DB_DRIVER tells, or nil.
+// databaseIn returns the product that a setting such as DB_PORT or DB_DRIVER implies, or nil.
 func databaseIn(settings []Setting) *store {
 	for _, s := range settings {
 		if driverKey.MatchString(s.Name) {
@@ -120,16 +132,18 @@ func databaseIn(settings []Setting) *store {
 
 var driverKey = regexp.MustCompile(`(?i)(db|database|sql)_(port|driver|type|engine|dialect|adapter|vendor|client|connection)$`)
 
+// hint records that a setting suggests a store without giving its address. See dropExplainedHints.
 func (w *Workload) hint(s Setting, about *store) {
 	if w.Role != Proxy { // a proxy gets such settings only from a file that all share
-		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " is about a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
+		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
 	}
 }
 
-// followName asks about a setting whose value shows no address, although its name suggests one.
+// followName records a missing call or a hint for a setting whose name suggests a dependency, but whose value has
+// no address.
 func (w *Workload) followName(s Setting) {
 	key, about := s.key(), storeOfKey(s.key())
-	isAddressed := plainKey.MatchString(key) && isAddress(key) && !linkKey.MatchString(key)
+	isAddressed := certainAddressKey.MatchString(key) && isAddress(key) && !linkKey.MatchString(key)
 	unclear := MissingCall{Name: s.title(), Kind: "service", Why: "the host in " + s.title() + " is not in the files"}
 	switch {
 	case s.isFile() || noAddress.MatchString(s.Value):
@@ -142,15 +156,19 @@ func (w *Workload) followName(s Setting) {
 	case isAddressed && s.Value != "":
 		unclear.Kind, unclear.store = about.kind, about
 		w.Miss(unclear)
-	case isAddressed && someDatabase.couldBe(Program{Product: about.kind, store: about}), s.Value == Unknown, credentialKey.MatchString(key) && s.Value != "":
+	case isAddressed && someDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
+		s.Value == Unknown,
+		credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)
 	}
 }
 
-// followBucket asks about an object store. Some databases have buckets too.
+// followBucket records a hint at an object store if a setting names a bucket. Variables named after another store
+// are ignored, because some databases have buckets too.
 func (w *Workload) followBucket(s Setting) {
 	isVariable := storeOfKey(s.key()) == nil && !noAddress.MatchString(s.Value) && bucketSetting.MatchString(s.Name+"="+s.Value)
-	if isVariable || s.isFile() && bucketSetting.MatchString(s.Value) {
+	isInFile := s.isFile() && bucketSetting.MatchString(s.Value)
+	if isVariable || isInFile {
 		w.hint(s, storeNamed(stores, "s3"))
 	}
 }

@@ -2,18 +2,19 @@ package workload
 
 import "nines/experiments/document"
 
-// Workload is what manifests or Compose files tell of one system. Deployments that one Service selects are one workload.
+// Workload is one system as manifests or Compose files describe it. Deployments behind one Service are one
+// workload.
 type Workload struct {
-	Name      string   // unique in the set; that of its Service if deployments share one, or only add a version to its name
+	Name      string   // unique within an import; the Service's name if several Deployments share that Service
 	Namespace string   // "" if the manifests name none
 	Aliases   []string // further names that traces may have for it, best first: OTEL_SERVICE_NAME, Services, the label app
 	Program
 	Machines int64 // at least 1
-	// Zones tells that its pods are spread over zones. ZoneNames has those that the manifests name.
+	// Zones means that its pods are spread over zones. ZoneNames has those that the manifests name.
 	Zones     bool
 	ZoneNames []string
 	Pool      *Pool // the machines that it shares with others; nil if each replica has one of its own
-	// Failover tells that the files show who promotes a replica of a store, such as an operator.
+	// Failover means that the files show automatic failover for a store, for example by an operator.
 	Failover bool
 	Exposed  bool // requests reach it from outside the cluster
 	// Keys are its keys in a scenario, apart from kind, machines and calls.
@@ -24,17 +25,17 @@ type Workload struct {
 	Gateway []document.Entry
 	// Guesses say in a few words why a value is a guess, by its dotted path within Keys.
 	Guesses      map[string]string
-	Calls        []string // the names of the workloads that its variables and arguments mention, sorted; they may form circles
+	Calls        []string // the sorted names of the workloads that it calls; the graph may have cycles
 	DependsOn    []string // the workloads for which it waits when it starts
 	Outside      []OutsideStore
 	MissingCalls []MissingCall // sorted by name
 	Sentinels    int64         // that run beside the servers of Redis
 
 	Replication Replication
-	Settings    Settings `json:"-"` // all that it has followed
-	IsAbsorbed  bool     // it is the controllers of a Kafka, whose Replication counts them
+	Settings    Settings `json:"-"` // everything that Follow has searched
+	IsAbsorbed  bool     // dedicated Kafka controllers, already counted in their brokers' Replication
 
-	// These are only of manifests.
+	// These fields are set only for Kubernetes manifests.
 	Operated      bool // an operator's resource describes all of it
 	Egress        Egress
 	BindsChannels bool // it speaks gRPC, and its Service balances only connections
@@ -42,10 +43,10 @@ type Workload struct {
 	Image     string // or what it is built from
 	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
-	knowsOwnAddress bool
-	knowsSentinels  bool
-	isAddressed     bool   // another has its address, and does not only wait for its start
-	spokenTo        *store // whose protocol its callers speak
+	knowsOwnAddress bool   // its settings contain its own address, as a shared env file would
+	knowsSentinels  bool   // its settings mention Redis Sentinel
+	isAddressed     bool   // another workload has its address, not just a startup dependency on it
+	calledAs        *store // the store whose protocol its callers use, or nil
 }
 
 // Egress is how the calls of a workload reach their callees.
@@ -57,14 +58,14 @@ const (
 	Direct
 )
 
-// Pool is a group of nodes, or the host of a Compose project. Its workloads share one value.
+// Pool is a group of nodes, or the host of a Compose project. Workloads on the same pool share one *Pool.
 type Pool struct {
-	Name     string // a wish, which yields to the name of a system
+	Name     string // the preferred name; changed if a system has it
 	Machines int64
-	Guess    string           // why Machines is a guess; "" if the files tell it
-	Zones    map[string]int64 // its machines in each zone; nil if the files do not tell
+	Guess    string           // why Machines is a guess; "" if the files give the number
+	Zones    map[string]int64 // its machines in each zone; nil if the files do not say
 	Spread   bool             // some of its pods keep apart, so it is taken to span the zones that they may use
 }
 
-// IsDatabase tells a program that keeps an application's records from a cache, an index and a broker.
+// IsDatabase reports whether the program is a database, as opposed to a cache, search index or broker.
 func (p Program) IsDatabase() bool { return p.Product != "" && someDatabase.couldBe(p) }

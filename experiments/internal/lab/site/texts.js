@@ -52,7 +52,7 @@ const texts = {
   drop: ["Drop traces, manifests, Compose files or a scenario. They do not leave your browser.", "拖入链路追踪、部署清单、Compose 文件或场景文件。文件不会离开你的浏览器。"],
   importing: ["Importing", "正在导入"],
   largeImport: ["The lab imports up to {1} MB in {2} files. Take fewer traces, or use nines import.", "实验室最多导入 {2} 个文件、共 {1} MB。请减少链路追踪，或改用 nines import。"],
-  unknownFile: ["{1} is no scenario, and holds neither traces in JSON, nor manifests of Kubernetes, nor services of Compose.", "{1} 不是场景文件，也不含 JSON 格式的链路追踪、Kubernetes 部署清单或 Compose 服务。"],
+  unknownFile: ["{1} is no scenario, and holds neither JSON traces, nor Kubernetes manifests, nor Compose services.", "{1} 不是场景文件，也不含 JSON 格式的链路追踪、Kubernetes 部署清单或 Compose 服务。"],
   noFile: ["There is no file in what was dropped.", "拖入的内容中没有文件。"],
   importNotes: ["What was guessed or left out", "哪些是猜测的、哪些被略去"],
   viewDesign: ["Design", "设计"],

@@ -76,7 +76,7 @@ func asked(t *testing.T) (all []string) {
 		}
 		all = append(all, told(made, nil)...)
 	}
-	return append(all, "Is this the whole system? What a kustomization changes or adds was not read: prod.")
+	return append(all, "Is this the whole system? The changes that a kustomization makes were not applied: prod.")
 }
 
 func TestTheQuestionsOfAnImportAreTranslated(t *testing.T) { demandChinese(t, asked(t)) }
