@@ -89,7 +89,7 @@ func readCloudNativePG(n *yaml.Node, o *object) []*object {
 	o.Operated = &operated{
 		Services: o.suffixed("-rw", "-ro", "-r"), Secrets: o.suffixed("-app", "-superuser"), Label: "cnpg.io/cluster",
 		Failover: true, Settings: spec.asPatroni().settings(),
-		Guesses: map[string]string{"ttl": "CloudNativePG waits until Kubernetes marks the node unreachable"},
+		Guesses: map[string]string{"ttl": "CloudNativePG waits until the node is marked NotReady"},
 	}
 	return nil
 }
