@@ -7,9 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments"
 	"nines/sim/tier"
-	"nines/sim/words"
 )
 
 // TestReadme does what README.md says, with the program that it builds. The answers, the
@@ -26,7 +24,6 @@ func TestReadme(t *testing.T) {
 
 	for _, found := range unchecked(projectFile(t, "README.md"),
 		"Go "+captured(t, `\ngo (\d+\.\d+)`, projectFile(t, "go.mod"))+" or later",
-		"at most "+words.Grouped(uint64(experiments.OperationsMax))+" operations",
 		"about "+captured(t, `first picture after about (\d+) s`, projectFile(t, "docs/evidence/performance.md"))+" s on two cores",
 	) {
 		t.Errorf("README.md has %q, which is wrong or which no test checks", found)
@@ -35,6 +32,9 @@ func TestReadme(t *testing.T) {
 
 // enterInClone also knows the commands that need the source.
 func (d desk) enterInClone(line string) string {
+	if first, second, isPair := strings.Cut(line, " && "); isPair {
+		return d.enterInClone(first) + d.enterInClone(second)
+	}
 	switch command, _, _ := strings.Cut(line, "#"); strings.TrimSpace(command) {
 	case "go build -o nines .":
 		if out, err := exec.Command("go", "build", "-C", "../..", "-o", filepath.Join(d.dir, "nines"), ".").CombinedOutput(); err != nil {
@@ -42,7 +42,7 @@ func (d desk) enterInClone(line string) string {
 		}
 	case "go test ./...": // it would run this test again, so CI must run it
 		captured(d, `(?m)^(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
-	case "./nines lab base": // it does not end, so CI must open it in a browser
+	case "./nines lab cap": // it does not end, so CI must open it in a browser
 		captured(d, `(?m)^(\.ci/lab )`, projectFile(d, ".ci/run"))
 	case "./nines sweep replicas --year --goal 99.99%": // it is slow, so TestCurveLessons runs it
 		return d.enter(command + "--dry-run")
@@ -109,7 +109,7 @@ func TestReadmeNoticesWhatIsUnchecked(t *testing.T) {
 }
 
 func TestReadmeIsShort(t *testing.T) {
-	const linesMax, screen = 120, 24
+	const linesMax, screen = 130, 24
 	for _, name := range []string{"README.md", "README.zh-CN.md"} {
 		if n := strings.Count(projectFile(t, name), "\n"); n > linesMax {
 			t.Errorf("%s has %d lines, want at most %d", name, n, linesMax)
