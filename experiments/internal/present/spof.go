@@ -376,7 +376,7 @@ func (w *Weaknesses) Tell(p *Page) {
 	notes := slices.Concat(notesOn(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats))
 	p.Verbatim(p.Wrap(strings.Join(append(notes, "Brackets are 95% confidence intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
-		p.Line("\nrepeat  %s", shown[0].Command)
+		p.Line("\nrerun   %s", shown[0].Command)
 	}
 }
 
