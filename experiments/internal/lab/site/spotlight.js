@@ -22,7 +22,7 @@ export function spotlight(stop, shown) {
   const discussed = panes.filter((_, i) => !stop?.variant || shown[i] === stop.variant);
   for (const node of byId("stage").querySelectorAll("[data-name]")) {
     const pane = node.closest(".pane");
-    node.classList.toggle("pointed", (!pane || discussed.includes(pane)) && names.includes(node.getAttribute("data-name") ?? ""));
+    node.classList.toggle("pointed", (!pane || discussed.includes(pane)) && names.some((name) => isCalled(node, name)));
   }
   const pointed = [...byId("stage").querySelectorAll(".pointed")];
   for (const node of byId("stage").querySelectorAll("[data-dimmed]")) node.removeAttribute("data-dimmed");
@@ -32,7 +32,7 @@ export function spotlight(stop, shown) {
     const bright = hasSubject ? [...pointed, ...kept] : [...discussed, byId("charts")];
     for (const part of [...panes, byId("charts"), byId("records")]) dimAround(bright, part);
   }
-  return (stop?.point ?? []).filter((name) => !pointed.some((node) => node.getAttribute("data-name") === name));
+  return (stop?.point ?? []).filter((name) => !pointed.some((node) => isCalled(node, name)));
 }
 
 /**
@@ -43,4 +43,17 @@ function dimAround(bright, node) {
   if (bright.includes(node)) return;
   if (!bright.some((each) => node.contains(each))) return node.setAttribute("data-dimmed", "");
   for (const child of node.children) dimAround(bright, child);
+}
+
+// A tour points at a panel by its English title, so the titles of release 1.0.0 must still find their panels.
+const retitled = new Map([
+  ["election time-out", "election timeout"],
+  ["heartbeat time-out", "heartbeat timeout"],
+  ["blocks lost for good", "blocks permanently lost"],
+]);
+
+/** @param {Element} node @param {string} name as a tour writes it */
+function isCalled(node, name) {
+  const own = node.getAttribute("data-name");
+  return own === name || own === retitled.get(name);
 }

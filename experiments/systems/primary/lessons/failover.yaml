@@ -128,7 +128,7 @@ question:
     client caches must expire. The database is ready long before its clients find it.
     A load balancer with frequent checks is much faster.
 tour:
-  - {at: crash, after: 200ms, point: [heartbeats, heartbeat time-out],
+  - {at: crash, after: 200ms, point: [heartbeats, heartbeat timeout],
      say: "The primary has crashed. Its standbys get no more heartbeats, and their timeouts run down."}
   - {at: promotion, after: 200ms,
      say: "In less than a second, a standby has become the primary. The database is ready, but its clients do not know it yet."}

@@ -95,11 +95,11 @@ question:
     longer than the timeout. A longer timeout makes such false suspicions rarer, but a
     real crash is noticed later.
 tour:
-  - {at: start, after: 7500ms, point: [messages, heartbeats, heartbeat time-out],
+  - {at: start, after: 7500ms, point: [messages, heartbeats, heartbeat timeout],
      say: "The primary sends a heartbeat every second. Each one that arrives starts the standby's timeout anew."}
   - {at: mistake, after: 100ms, variant: fixed, point: [store.1, store.2, heartbeats, false suspicions],
      say: "One heartbeat is lost, and the timeout has run out. The standby believes that the primary is dead, but it is alive."}
-  - {at: end of mistake, after: 100ms, variant: fixed, point: [store.2, heartbeats, heartbeat time-out],
+  - {at: end of mistake, after: 100ms, variant: fixed, point: [store.2, heartbeats, heartbeat timeout],
      say: "The next heartbeat has arrived, and the standby trusts the primary again. It was a false alarm."}
   - {at: crash, before: 2s, point: count(mistake),
      say: "In eleven hours, both detectors have erred over 400 times. The adaptive one is no better: it waits about 1.8 s, and a lost heartbeat means 2 s of silence."}

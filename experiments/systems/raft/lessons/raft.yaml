@@ -75,7 +75,7 @@ question:
 tour:
   - {at: cut, before: 200ms, point: log,
      say: "Each cell is an entry of the log, with the term in which it was written. An entry is committed when the leader knows that a majority has it."}
-  - {at: elected, before: 30ms, point: [B, election time-out],
+  - {at: elected, before: 30ms, point: [B, election timeout],
      say: "A partition separates the sites. The three followers at B no longer hear the leader, so their election timeouts run down."}
   - {at: elected, after: 2320ms, variant: basic, point: [A1, B2, log],
      say: "There are two leaders now. The old one takes more writes in term 1, which two of five cannot commit, while the new one commits in term 2."}
