@@ -48,7 +48,7 @@ func (p *Page) productsOf(c Catalog, s *experiments.System) {
 
 // productScreen prints the introduction to a product.
 func (p *Page) productScreen(one *product.Product) {
-	const aboutColumns, measuredColumns = 4 * screenColumns, 2 * screenColumns // the lines that a screen can spare
+	const aboutColumns, noteColumns = 4 * screenColumns, 2 * screenColumns // the lines that a screen can spare
 	in := intro.OfProduct(one)
 	p.screen(
 		func(p *Page) { p.Paragraphs(shortened(standsFor(one)+". "+one.About, aboutColumns)) },
@@ -56,7 +56,10 @@ func (p *Page) productScreen(one *product.Product) {
 		func(p *Page) { p.runnable(one.Name, in.Example) },
 		func(p *Page) { p.mainKeys("under `settings`", in.Main) },
 		func(p *Page) {
-			p.Paragraphs(shortened(measuredText(one), measuredColumns))
+			p.Paragraphs(shortened(measuredText(one), noteColumns))
+			if len(one.Differences) > 0 {
+				p.Paragraphs(shortened("Limitation: "+one.Differences[0].Text, aboutColumns))
+			}
 			p.Paragraphs(fmt.Sprintf("`%s` lists %s and %s.", p.program.Command("explain", one.Name, "-v"),
 				words.Count(len(one.Settings), "setting"), words.Count(len(one.Differences), "known limitation")))
 		},
