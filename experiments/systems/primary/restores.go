@@ -111,7 +111,7 @@ func (s *store) newRepair(m *protocol.Member) repair {
 		return r
 	}
 	for _, p := range s.World.Episodes {
-		if p.As.Kind.Name == "amnesia" && slices.ContainsFunc(p.Targets[0], func(id nodes.ID) bool { return slices.Contains(s.All, id) }) {
+		if p.As != nil && p.As.Kind.Name == "amnesia" && slices.ContainsFunc(p.Targets[0], func(id nodes.ID) bool { return slices.Contains(s.All, id) }) {
 			r.struck = max(r.struck, p.From)
 		}
 	}
