@@ -63,7 +63,7 @@ func (c *Curve) complaint() string {
 		}
 	}
 	if c.Highest(0, sim.Never) == 0 {
-		return "a curve that is 0 all the time"
+		return "the curve must be above 0 at some time"
 	}
 	return ""
 }

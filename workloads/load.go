@@ -188,9 +188,9 @@ func (l *Load) Validate() error {
 	}
 	switch {
 	case l.Port.Codec == nil && l.Port.Dialer == nil:
-		return fmt.Errorf("load %s: no codec: nobody would understand its requests", l.Name)
+		return fmt.Errorf("load %s: no codec to encode its requests", l.Name)
 	case len(l.Port.Machines) == 0:
-		return fmt.Errorf("load %s: no machine to ask at %s", l.Name, l.Site)
+		return fmt.Errorf("load %s: no machine to call at %s", l.Name, l.Site)
 	}
 	return nil
 }
@@ -209,7 +209,7 @@ func (l *Load) complaint() string {
 	case l.ways() != 1:
 		return "want exactly one of open, closed and script"
 	case !(l.Reads >= 0 && l.Reads <= 1):
-		return fmt.Sprintf("reads = %v is no share", l.Reads)
+		return fmt.Sprintf("reads = %v is not between 0 and 1", l.Reads)
 	case l.Users < 0 || l.Users > UsersMax:
 		return fmt.Sprintf("%d users; want 1 to %d", l.Users, UsersMax)
 	case l.Deadline < 0:
@@ -217,7 +217,7 @@ func (l *Load) complaint() string {
 	case l.From < 0 || l.To < l.From:
 		return fmt.Sprintf("operations from %v to %v", l.From, l.To)
 	case l.few():
-		return fmt.Sprintf("an operation on several keys touches %d, and the load has fewer", l.defaults().Touches)
+		return fmt.Sprintf("a multi-key operation touches %d keys, but the workload has fewer", l.defaults().Touches)
 	case l.Open != nil && l.To != sim.Never && l.Open.changes(l.To.Sub(l.From)) > changesMax:
 		return fmt.Sprintf("the rate changes about %.3g times in the run; at most %d", l.Open.changes(l.To.Sub(l.From)), changesMax)
 	case l.Open != nil:

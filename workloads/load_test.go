@@ -23,9 +23,9 @@ func TestValidateSaysWhatIsWrong(t *testing.T) {
 		"exactly one of open, closed and script":    func(l *workloads.Load) { l.Closed = &workloads.Closed{Clients: 1} },
 		"want exactly one of open":                  func(l *workloads.Load) { l.Open = nil },
 		"no codec":                                  func(l *workloads.Load) { l.Port.Codec = nil },
-		"no machine to ask at eu":                   func(l *workloads.Load) { l.Port.Machines = nil },
-		"reads = NaN is no share":                   func(l *workloads.Load) { l.Reads = math.NaN() },
-		"reads = 1.1 is no share":                   func(l *workloads.Load) { l.Reads = 1.1 },
+		"no machine to call at eu":                  func(l *workloads.Load) { l.Port.Machines = nil },
+		"reads = NaN is not between 0 and 1":        func(l *workloads.Load) { l.Reads = math.NaN() },
+		"reads = 1.1 is not between 0 and 1":        func(l *workloads.Load) { l.Reads = 1.1 },
 		"-1 users; want 1 to 10000000":              func(l *workloads.Load) { l.Users = -1 },
 		"10000001 users":                            func(l *workloads.Load) { l.Users = workloads.UsersMax + 1 },
 		"a deadline of -1ns":                        func(l *workloads.Load) { l.Deadline = -1 },
@@ -60,11 +60,11 @@ func TestValidateSaysWhatIsWrong(t *testing.T) {
 }
 
 func TestStartPanicsOnWhatValidateRefuses(t *testing.T) {
-	golden.Panics(t, "workloads: load users: no machine to ask at eu", func() { newWorld(t).start(hundred()) })
+	golden.Panics(t, "workloads: load users: no machine to call at eu", func() { newWorld(t).start(hundred()) })
 }
 
 func TestAScriptAtASiteWithoutMachinesPanics(t *testing.T) {
-	golden.Panics(t, "workloads: load proof has no machine to ask at C", func() {
+	golden.Panics(t, "workloads: load proof has no machine to call at C", func() {
 		newWorld(t, "A").start(workloads.Load{Name: "proof", Script: []workloads.Step{{Site: "C"}}})
 	})
 }

@@ -18,7 +18,7 @@ type script struct {
 func (g *Group) runScript() {
 	for _, step := range g.load.Script {
 		if step.Site != "" && len(g.load.Port.At(step.Site).Machines) == 0 {
-			panic("workloads: load " + g.load.Name + " has no machine to ask at " + step.Site)
+			panic("workloads: load " + g.load.Name + " has no machine to call at " + step.Site)
 		}
 		g.openDesk(cmp.Or(step.Site, g.load.Site), step.Asks)
 	}

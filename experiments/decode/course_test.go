@@ -31,7 +31,7 @@ func TestMistakesInAQuestionOrChallengeHaveTheirPlace(t *testing.T) {
 	for _, c := range [][3]string{
 		{"answer: 2", "answer: 3", "6:52: "},
 		{"[Yes, No]", "[Yes]", "6:33: a question needs from 2"},
-		{"[Yes, No]", "[No, No]", "6:38: this choice is there twice"},
+		{"[Yes, No]", "[No, No]", "6:38: this choice is listed twice"},
 		{"[big]", "[bigg]", `did you mean "big"`},
 		{"[big]", "{bigg: three machines}", `did you mean "big"`},
 		{`"Up?"`, `""`, "6:17: the text is empty"},
@@ -44,7 +44,7 @@ func TestMistakesInAQuestionOrChallengeHaveTheirPlace(t *testing.T) {
 		{"5}}\n", "5}}\nlabels: {fault: {down: crash}}", `did you mean "faults"`},
 		{"5}}\n", "5}}\nlabels: {faults: [crash]}", "13:18: expected a map"},
 		{"variant: plain", "variant: plan", "9:12: "},
-		{"variant: plain", "variant: big", "9:12: the variant big sets systems.web.machines"},
+		{"variant: plain", "variant: big", "9:12: variant \"big\" overrides systems.web.machines"},
 		{"before down", "before dawn", "10:"},
 		{`["yield(users, before down) >= 99%"]`, "[]", "10:9: a goal needs"},
 		{`["yield(users, before down) >= 99%"]`, "{early: [yield(users) > 0%]}", "late"},
@@ -54,8 +54,8 @@ func TestMistakesInAQuestionOrChallengeHaveTheirPlace(t *testing.T) {
 		{"systems.web.machines", "systems.wab.machines", "12:9: "},
 		{"systems.web.machines", "systems.web.check.intervall", "12:9: unknown key"},
 		{"systems.web.machines", "load.users.retry.times", "12:9: load.users.retry is a text"},
-		{"to: 5", "to: 5s", "nothing lies from 1 to 5s"},
-		{"to: 5", "to: many", "is no bound"},
+		{"to: 5", "to: 5s", "the range from 1 to 5s is empty"},
+		{"to: 5", "to: many", "is not a valid bound"},
 		{"{from: 1, to: 5}", "5", "12:31: expected any"},
 		{"{systems.web.machines: {from: 1, to: 5}}", "[]", "12:8: students must be allowed"},
 	} {

@@ -55,7 +55,7 @@ func TestFromTellsTheRunThatBreaksARule(t *testing.T) {
 		t.Errorf("no diagram of the violation: %+v", p.Diagram)
 	}
 	story := strings.Join(p.Story, "\n")
-	for _, want := range []string{"1.000 s: cut begins", "cut ends"} {
+	for _, want := range []string{`1.000 s: fault "cut" begins`, `fault "cut" ends`} {
 		if !strings.Contains(story, want) {
 			t.Errorf("the story lacks %q:\n%s", want, story)
 		}

@@ -101,11 +101,11 @@ func RuleFor(in *history.Import, name string) (check.Rule, error) {
 	plain := slices.IndexFunc(in.History, func(op history.Op) bool { return op.Transaction == nil && op.Outcome != ask.Fail })
 	switch {
 	case !isIsolation(rule) && hasTransactions:
-		return rule, fmt.Errorf("%s is no rule for transactions; leave out --rule, or use one such as serializable", rule.Name)
+		return rule, fmt.Errorf("%s does not apply to transactions; omit --rule, or use one such as serializable", rule.Name)
 	case isIsolation(rule) && plain >= 0 && !hasTransactions:
-		return rule, fmt.Errorf("%s is a rule for transactions, and this history has none; leave out --rule, or use one such as linearizable", rule.Name)
+		return rule, fmt.Errorf("%s applies only to transactions, and this history has none; omit --rule, or use one such as linearizable", rule.Name)
 	case isIsolation(rule) && plain >= 0:
-		return rule, fmt.Errorf("operation %v has no statements, so it cannot be judged together with transactions", in.History[plain].ID)
+		return rule, fmt.Errorf("operation %v has no statements, so it cannot be checked together with transactions", in.History[plain].ID)
 	}
 	return rule, nil
 }

@@ -33,9 +33,9 @@ func Open(name string) ([]history.Import, error) {
 	case err != nil:
 		return nil, err
 	case info.IsDir():
-		return nil, fmt.Errorf("%s is a folder; a results folder has its counterexamples in witnesses.csv, and nines trace --json prints all that a run did", name)
+		return nil, fmt.Errorf("%s is a folder; a results folder has its counterexamples in witnesses.csv, and nines trace --json prints the full history of a run", name)
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is no plain file", name)
+		return nil, fmt.Errorf("%s is not a regular file", name)
 	}
 	file, err := os.Open(name)
 	if err != nil {
@@ -66,7 +66,7 @@ func Read(r io.Reader) (histories []history.Import, err error) {
 	var one history.Import
 	switch {
 	case len(text) > traceBytesMax, len(text) > bytesMax && !isTrace:
-		return nil, fmt.Errorf("this is too large: a history may have %d MiB, a trace %d MiB", bytesMax>>20, traceBytesMax>>20)
+		return nil, fmt.Errorf("the file is too large: the limit is %d MiB for a history and %d MiB for a trace", bytesMax>>20, traceBytesMax>>20)
 	case isTrace:
 		histories, err = trace.Histories(strings.NewReader(text))
 	case witnessHeading.MatchString(first):
@@ -78,7 +78,7 @@ func Read(r io.Reader) (histories []history.Import, err error) {
 	case len(first) == 0 || strings.IndexByte("#0123456789", first[0]) >= 0:
 		one.History, err = history.Parse(text)
 	default:
-		return nil, errors.New("this is no history in a form that nines knows: its own, Jepsen's log or history.edn, a trace, or witnesses.csv")
+		return nil, errors.New("unknown history format: nines reads its own text format, Jepsen's log or history.edn, a trace, or witnesses.csv")
 	}
 	histories = slices.DeleteFunc(append(histories, one), func(in history.Import) bool { return len(in.History) == 0 })
 	if err == nil && len(histories) == 0 {

@@ -74,18 +74,18 @@ func TestFormsAreFoundOut(t *testing.T) {
 }
 
 func TestWrongFilesAreRefused(t *testing.T) {
-	const unknown = "this is no history in a form that nines knows: its own, Jepsen's log or history.edn, a trace, or witnesses.csv"
+	const unknown = "unknown history format: nines reads its own text format, Jepsen's log or history.edn, a trace, or witnesses.csv"
 	for _, c := range []struct{ text, want string }{
 		{"", "there is no operation in this file"},
 		{"w 0 0\n=====\nr 0 0\n", unknown},
 		{"# nothing\n", "there is no operation in this file"},
 		{"variant,replication,check,reason,operation\n", "there is no operation in this file"},
 		{"0 a/0 1s..2s reed k1 -> 7", `line 1, column 14: "reed" is not a kind of operation: use read, write, delete, cas, append, read-many, write-many or txn`},
-		{"{:process 0, :type :invoke, :f :add, :value []}", "line 1: :add is not a function that has a meaning here"},
-		{`{"trace":1}`, "the trace ends early"},
+		{"{:process 0, :type :invoke, :f :add, :value []}", "line 1: :add is not a supported function"},
+		{`{"trace":1}`, "the trace is truncated"},
 		{strings.Replace(witnesses, "read  k1   -> nil", "reed k1 -> nil", 1), `the operation of line 6: line 1, column 14: "reed" is not a kind of operation: use read, write, delete, cas, append, read-many, write-many or txn`},
 		{"\"x,check,reason,operation\ny\"\nz\n", "line 1: the columns check, reason and operation are missing"},
-		{strings.Repeat("#", 64<<20+1), "this is too large: a history may have 64 MiB, a trace 256 MiB"},
+		{strings.Repeat("#", 64<<20+1), "the file is too large: the limit is 64 MiB for a history and 256 MiB for a trace"},
 	} {
 		if _, err := judge(c.text, 0); fmt.Sprint(err) != c.want {
 			t.Errorf("%.60q: error %v\nwant %s", c.text, err, c.want)

@@ -76,18 +76,18 @@ func TestMalformedTransactionsNameTheirLine(t *testing.T) {
 		{edited(stale, `:append :y`, ":w :y"), "line 4: [:w :y 0] is neither :r nor :append"},
 		{edited(stale, `:y \[0\]`, ":y 0"), "line 7: [:r :y 0] does not return a vector"},
 		{edited(stale, `:y \[0\]`, ":y"), "line 7: [:r :y] does not return a vector"},
-		{edited(stale, `:y \[0\]`, ":z [0]"), "line 7: the answer has other reads or appends than line 6"},
+		{edited(stale, `:y \[0\]`, ":z [0]"), "line 7: the response has different reads or appends than line 6"},
 		{edited(stale, `:append :y 0`, ":append :x 0"), "line 4: 0 was already appended to key :x in line 1"},
 		{edited(stale, `:append :y 0`, ":append :y nil"), "line 4: [:append :y nil] appends no value"},
 		{edited(stale, `\[:append :y 0\]`, "7"), "line 4: 7 is not [:r key list]"},
-		{edited(stale, `.*:index 5.*`, ""), "line 7: process 0 is answered, but asked nothing"},
-		{edited(stale, `.*:index 3.*`, ""), "line 5: process 0 is answered, but asked nothing"},
+		{edited(stale, `.*:index 5.*`, ""), "line 7: process 0 has a response without an invocation"},
+		{edited(stale, `.*:index 3.*`, ""), "line 5: process 0 has a response without an invocation"},
 		{edited(stale, `:index 5`, ":index 1"), "line 6: :index 1 comes after 4"},
-		{stale + "{:process 1, :type :invoke, :f :read}", "line 8: :read is no transaction"},
+		{stale + "{:process 1, :type :invoke, :f :read}", "line 8: :read is not a transaction"},
 		{lines[:len(lines)-9], "line 7: the JSON does not end"},
 		{"[" + strings.ReplaceAll(strings.TrimSpace(lines), "\n", ",\n"), "line 7: the JSON does not end"},
 		{edited(lines, `"timeout"`, "timeout"), "line 5: this is not JSON"},
-		{lines + `{"value":` + strings.Repeat("[", 300), "line 8: this is not JSON: more than 200 values"},
+		{lines + `{"value":` + strings.Repeat("[", 300), "line 8: this is not JSON: values are nested more than 200"},
 	} {
 		if got, err := levels(c[0]); err == nil || !strings.HasPrefix(err.Error(), c[1]) {
 			t.Errorf("got %q (%v), want %s", got, err, c[1])

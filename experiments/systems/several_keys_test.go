@@ -113,8 +113,8 @@ measure: {to: 10s, report: [linearizable(db), linearizable(users), read-your-wri
 func TestWhoRefusesOperationsOnSeveralKeys(t *testing.T) {
 	for load, want := range map[string]string{
 		"calls: db, keys: uniform(2)":             "",
-		"calls: db, keys: uniform(2), touches: 3": "an operation on several keys touches 3, and the load has fewer",
-		"calls: db":                                  "an operation on several keys touches 2, and the load has fewer",
+		"calls: db, keys: uniform(2), touches: 3": "a multi-key operation touches 3 keys, but the workload has fewer",
+		"calls: db":                                  "a multi-key operation touches 2 keys, but the workload has fewer",
 		"calls: registers, keys: uniform(9)":         "read-many",
 		"calls: cache, keys: uniform(9)":             "read-many",
 		"calls: web, keys: uniform(9), touches: 200": "read-many",

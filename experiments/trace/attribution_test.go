@@ -85,5 +85,5 @@ measure: {to: 3s}
 	}
 	fmt.Println(a)
 	// Output:
-	// the same run without cut: of 10 requests that had failed, 10 were answered in time
+	// the same run without fault "cut": of 10 requests that had failed, 10 were served within the deadline
 }

@@ -131,13 +131,13 @@ func (a *Attribution) count(with, without, asked bool) {
 
 // String says it in a sentence.
 func (a Attribution) String() string {
-	text := fmt.Sprintf("the same run without %s: of %s that had failed, %s answered in time",
+	text := fmt.Sprintf("the same run without fault %q: of %s that had failed, %s served within the deadline",
 		a.Fault, words.Count(words.Grouped(a.Lost), "request"), were(a.Spared))
 	if a.Unasked > 0 {
-		text += ", and " + were(a.Unasked) + " not asked"
+		text += ", and " + were(a.Unasked) + " never sent"
 	}
 	if a.Harmed > 0 {
-		text += "; " + words.Grouped(a.Harmed) + " of the others had no success"
+		text += "; " + words.Grouped(a.Harmed) + " of the other requests failed instead"
 	}
 	return text
 }

@@ -106,7 +106,7 @@ func (c *chain) addFaults() {
 	c.episodes = latest(c, c.episodes, chainFaults, "fault")
 	for _, i := range c.episodes {
 		if f := &c.Faults[i]; f.holdsOne && c.held(f) != nil {
-			c.addLate(c.held(f), c.FaultName(i))
+			c.addLate(c.held(f), c.quotedFault(i))
 		} else {
 			c.addFault(i)
 		}
@@ -114,7 +114,7 @@ func (c *chain) addFaults() {
 }
 
 func (c *chain) addFault(i int64) {
-	f, name := &c.Faults[i], c.FaultName(i)
+	f, name := &c.Faults[i], c.quotedFault(i)
 	if f.To != f.From && f.To != sim.Never {
 		name += ", for " + span(f.To.Sub(f.From))
 	}

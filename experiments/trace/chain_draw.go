@@ -41,14 +41,14 @@ func (t *Trace) Chain(v Violation) plots.SpaceTime {
 func (c *chain) caption() string {
 	text := "The overview at the top is to scale. The close-ups show the order of events, and only some of the messages."
 	if len(c.Reigns) > 0 {
-		text += " A green line: the machine believes that it leads."
+		text += " A green line marks a machine that believes it is the leader."
 	}
 	if len(c.Faults) > 0 {
-		text += " An orange box: a fault; a cut is drawn on its smaller side."
+		text += " An orange box marks a fault; a partition is drawn on its smaller side."
 	}
-	text += " A cross: a lost message."
+	text += " A cross marks a lost message."
 	if c.omitted != nil {
-		text += " Left out: " + words.List(c.omitted, "and") + "."
+		text += " Not shown: " + words.List(c.omitted, "and") + "."
 	}
 	return text
 }

@@ -47,5 +47,5 @@ func (c *chain) addDelayed(t trigger) {
 		return
 	}
 	c.late, c.messages[m] = append(c.late, m), true
-	c.sayFirst(until, "%s is received, %s after it was sent (%s)", c.messageName(m), span(until.Sub(m.Sent)), c.FaultName(fault))
+	c.sayFirst(until, "%s is received, %s after it was sent (%s)", c.messageName(m), span(until.Sub(m.Sent)), c.quotedFault(fault))
 }

@@ -59,7 +59,7 @@ func TestAChainHasFaultsLeadersAndTheLateMessage(t *testing.T) {
 	_, figure := chainOf(t, threeLeaders, true)
 	sentences, arrows := closeUps(figure)
 	wantInOrder(t, sentences, "^1 .*vote-reply .* from store.2 to store.1 is held back", "store.1 becomes leader", "write of 1",
-		"store.1 is cut off", "store.2 becomes leader", "store.2 is killed .*10 µs", "0.950 s: the vote-reply .* arrives", "store.3 becomes leader")
+		"store.1 is partitioned", "store.2 becomes leader", "store.2 is killed .*10 µs", "0.950 s: the vote-reply .* arrives", "store.3 becomes leader")
 	wantInOrder(t, arrows, "store.1 vote .term", "store.2 held: vote-reply", "users request", "store.2 vote .term", "store.3 vote-reply", "store.3 vote .term")
 	overview := figure.Scenes[0]
 	if m := overview.Messages; len(m) != 1 || m[0].Sent > 3*time.Millisecond || m[0].Ended != 950*time.Millisecond {
@@ -107,13 +107,13 @@ func TestAChainIsBounded(t *testing.T) {
 	if marks := len(figure.Scenes[0].Marks); marks > 25 || len(figure.Scenes) > 25 {
 		t.Errorf("%d sentences in %d scenes", marks, len(figure.Scenes))
 	}
-	wantInOrder(t, figure.Caption, `Left out: \d+ earlier leaders and \d+ earlier faults`)
+	wantInOrder(t, figure.Caption, `Not shown: \d+ earlier leaders and \d+ earlier faults`)
 }
 
 func TestALateMessageIsToldAndIsNoWall(t *testing.T) {
 	recorded, _ := chainOf(t, threeLeaders, false, "faults.bounce={kill: store.3, at: 0s, for: 700ms}")
 	wantInOrder(t, fmt.Sprint(recorded.Story()),
-		`late begins: the vote-reply \(term 1, yes\) from store.2 to store.1 is held back, and arrives at 0.950 s`, "messages wait until the cut ends")
+		`fault "late" begins: the vote-reply \(term 1, yes\) from store.2 to store.1 is held back, and arrives at 0.950 s`, "messages are held until the partition heals")
 	for _, m := range recorded.Messages {
 		if m.Fate.Perished() && m.Fault != trace.None && recorded.Faults[m.Fault].Name == "late" {
 			t.Fatalf("it is blamed for %+v", m)
@@ -146,7 +146,7 @@ measure: {to: 1s, report: [linearizable(store)]}`))[0]
 	}
 	sentences, arrows := closeUps(chain)
 	for _, text := range []string{sentences, fmt.Sprint(recorded.Story(v))} {
-		wantInOrder(t, text, "0.000 s: users' read", v.Witness[0].Invoke.String()+": the rule judges this attempt of users' read")
+		wantInOrder(t, text, "0.000 s: the read of key 0 by \"users\"", v.Witness[0].Invoke.String()+": the check evaluates this attempt of the read of key 0 by \"users\"")
 	}
 	if strings.Count(arrows, "users ") != 1 {
 		t.Errorf("want one request in\n%s", arrows)
@@ -167,7 +167,7 @@ func TestAChainTellsFaultsWithoutYAML(t *testing.T) {
 systems: {store: {kind: raft}, array: {kind: raid}}
 faults: {it: {`+fault+`, at: 10ms}}
 measure: {to: 20ms}`, false)
-		if sentences, _ := closeUps(figure); strings.Contains(sentences, "{") || !strings.Contains(sentences, want+" (it)") {
+		if sentences, _ := closeUps(figure); strings.Contains(sentences, "{") || !strings.Contains(sentences, want+" (fault \"it\")") {
 			t.Errorf("want %q in\n%s", want, sentences)
 		}
 	}
@@ -191,7 +191,7 @@ measure: {to: 200ms}`, true)
 		if len(figure.Scenes[0].Messages) != want {
 			t.Errorf("%s: want %d late messages in\n%s", fault, want, sentences)
 		} else if want > 0 {
-			wantInOrder(t, sentences, `vote-reply .* is received, .* \(it\)\n.*store.1 becomes leader`)
+			wantInOrder(t, sentences, `vote-reply .* is received, .* \(fault "it"\)\n.*store.1 becomes leader`)
 			wantInOrder(t, arrows, `held: vote-reply \(term 1`)
 		}
 	}

@@ -12,7 +12,7 @@
 //
 //	          ┌─ engine ── events ──────┐
 //	scenario ─┼─ network ─ fates ───────┼─▶ Trace ─┬─ Log        10.412000 s  B1 → A2: store: cut by cut
-//	          ├─ machines ─ crashes ────┤          ├─ Story      10.412 s: left's write of 17 is refused …
+//	          ├─ machines ─ crashes ────┤          ├─ Story      10.412 s: fault "cut" begins …
 //	          └─ clients ── operations ─┘          ├─ SpaceTime  a figure of package plots
 //	                                               └─ Encode     a file of JSON lines
 //

@@ -42,12 +42,12 @@ func ExampleRecord() {
 		fmt.Println(sentence)
 	}
 	// Output:
-	// 0.000 s: the run begins; at A: A1, and clients of probe; at B: B1 and B2, and clients of probe
-	// 1.500 s: cut begins: A1 is cut off from B (B1 and B2)
-	// 2.000 s: probe's read of key 7 at A1 is refused at 2.110 s (no quorum: 1 report missing): query to B1 and B2 stopped by cut
+	// 0.000 s: the run begins; at "A": A1, and clients of "probe"; at "B": B1 and B2, and clients of "probe"
+	// 1.500 s: fault "cut" begins: A1 is partitioned from site "B" (B1 and B2)
+	// 2.000 s: the read of key 7 by "probe" at A1 is refused at 2.110 s (no quorum: 1 report missing): query to B1 and B2 was dropped by fault "cut"
 	// 2.110 s: here cap-available(cut) is violated: the machine was up, the partition was not healed, and there was no answer: no quorum: 1 report missing
-	// 2.500 s: cut ends after 1 s; it dropped 2 messages
-	// 5.000 s: the run ends: of 2 requests 1 was answered in time, 1 was refused
+	// 2.500 s: fault "cut" ends after 1 s; it dropped 2 messages
+	// 5.000 s: the run ends: of 2 requests, 1 was served within the deadline, 1 was refused
 }
 
 // The event log of one operation, messages that a machine sends itself

@@ -17,11 +17,15 @@ var verbs = map[string]verb{
 	"kill":        {"is killed", "are killed"},
 	"join":        {"is asked to join the group", "are asked to join the group"},
 	"leave":       {"is asked to leave the group", "are asked to leave the group"},
-	"transfer":    {"is asked to lead", "are asked to lead"},
-	"pause":       {"stands still", "stand still"},
+	"transfer":    {"is asked to become the leader", "are asked to become the leader"},
+	"pause":       {"is paused", "are paused"},
 	"slow":        {"is slow", "are slow"},
-	"clock-jump":  {"has its clock set", "have their clocks set"},
+	"clock-jump":  {"has a clock jump", "have clock jumps"},
 	"clock-drift": {"has a clock that drifts", "have clocks that drift"},
+
+	"errors":       {"returns errors", "return errors"},
+	"maintenance":  {"is drained for maintenance", "are drained for maintenance"},
+	"decommission": {"is being decommissioned", "are being decommissioned"},
 }
 
 // of returns the form for one or for several.
@@ -42,7 +46,7 @@ var plainFaults = map[string]string{
 	"worn-disk":          "wear makes disk writes fail on %s",
 	"rot":                "stored bits flip on %s",
 	"latent-error":       "sectors become unreadable on %s",
-	"lying-sync":         "disk syncs are only pretended on %s",
+	"lying-sync":         "fsync succeeds without persisting data on %s",
 	"lost-writes":        "some disk writes are lost on %s",
 	"misdirected-writes": "some disk writes go to the wrong place on %s",
 	"leak":               "memory leaks on %s",
@@ -81,6 +85,14 @@ var details = map[string][]detail{
 	"lost-writes":        writeDetails,
 	"misdirected-writes": writeDetails,
 	"leak":               {{param: "fills", format: "full after %s"}},
+	"errors":             {{param: "share", format: "%s of requests fail", isShare: true}},
+	"release": {
+		{param: "errors", format: "%s of requests fail", isShare: true, implied: "0"},
+		{param: "slowdown", format: "%s times the processing time", implied: "1"},
+		{param: "fills", format: "out of memory after %s"},
+		{param: "broken", format: "it never starts serving (%s)", implied: "no"},
+	},
+	"delete": {{param: "share", format: "%s of the keys", isShare: true}},
 }
 
 // strikes says what a fault does to whom.
@@ -93,7 +105,7 @@ func (x *Index) strikes(f *Fault) string {
 		text += ": " + words.List(told, "and")
 	}
 	if len(f.Targets) > 1 && f.params["hold"] == "true" {
-		text += "; messages wait until the cut ends"
+		text += "; messages are held until the partition heals"
 	}
 	return text
 }
@@ -116,9 +128,13 @@ func (f *Fault) details() (told []string) {
 func (x *Index) harm(f *Fault) string {
 	switch {
 	case f.wears:
-		return f.selector + " fails when its lifetime is over"
+		return f.selector + " fails once its time to failure has elapsed"
 	case f.Kind == "dead-path":
-		return "the path " + f.selector + " stops working"
+		return fmt.Sprintf("network path %q stops working", f.selector)
+	case f.Kind == "release":
+		return fmt.Sprintf("a new version of %q is rolled out", f.selector)
+	case f.Kind == "delete":
+		return fmt.Sprintf("data in %q is deleted by mistake", f.selector)
 	case len(f.Targets) == 0:
 		return f.Text
 	case len(f.Targets) > 1:
@@ -147,13 +163,13 @@ func (x *Index) harmBetween(f *Fault) string {
 	case f.Kind == "partition":
 		return x.cutOff(f.Targets)
 	case f.Kind == "one-way":
-		return fmt.Sprintf("what %s %s does not reach %s", first, verb{"sends", "send"}.of(plural), second)
+		return fmt.Sprintf("messages from %s do not reach %s", first, second)
 	case f.Kind == "bridge":
 		return fmt.Sprintf("%s, but %s still %s each side", x.cutOff(f.Targets[1:]), first, verb{"reaches", "reach"}.of(plural))
 	case f.Kind == "ring":
 		return x.groupNames(f.Targets) + " form a ring, in which each reaches only its neighbours"
 	case f.Kind == "degrade":
-		return fmt.Sprintf("the links from %s to %s get worse in both directions", first, second)
+		return fmt.Sprintf("the links from %s to %s degrade in both directions", first, second)
 	}
 	return f.Text + " hits " + x.groupNames(f.Targets)
 }
@@ -161,11 +177,11 @@ func (x *Index) harmBetween(f *Fault) string {
 // cutOff says that groups do not reach each other.
 func (x *Index) cutOff(groups [][]int64) string {
 	if len(groups) != 2 {
-		return x.groupNames(groups) + " are cut off from each other"
+		return x.groupNames(groups) + " are partitioned from each other"
 	}
 	first, plural := x.groupName(groups[0])
 	second, _ := x.groupName(groups[1])
-	return fmt.Sprintf("%s %s cut off from %s", first, verb{"is", "are"}.of(plural), second)
+	return fmt.Sprintf("%s %s partitioned from %s", first, verb{"is", "are"}.of(plural), second)
 }
 
 // groupNames prints "[A1], [A2 and B1], [B2]".

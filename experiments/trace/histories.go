@@ -34,7 +34,7 @@ func Histories(r io.Reader) ([]history.Import, error) {
 	case lines.Err() != nil:
 		return nil, lines.Err()
 	case !h.whole:
-		return nil, errors.New("the trace ends early")
+		return nil, errors.New("the trace is truncated")
 	}
 	for i := range h.imports {
 		h.imports[i].History = withAttempts(withStatements(h.imports[i].History))
@@ -115,12 +115,12 @@ func (h *histories) read(text []byte) error {
 	}
 	switch {
 	case line.Trace > version:
-		return fmt.Errorf("format %d; this program reads %d", line.Trace, version)
+		return fmt.Errorf("the trace has format version %d, but this program reads version %d", line.Trace, version)
 	case strings.Contains(line.Load+line.Calls+line.Key, "\ufffd"): // two systems could become one
 		return errors.New("a name is damaged, or not in UTF-8")
 	case line.Load != "":
 		if key, known := h.keys[line.Calls]; known && key != line.Key {
-			return fmt.Errorf("the loads that call %q differ in their key", line.Calls)
+			return fmt.Errorf("the workloads that call %q use different kinds of key", line.Calls)
 		}
 		h.keys[line.Calls] = line.Key
 		h.of[line.Load] = h.system(line.Calls, line.Key)
@@ -129,7 +129,7 @@ func (h *histories) read(text []byte) error {
 	case isOperation:
 		return errors.New("the operation is missing")
 	case line.Operations > 0:
-		return fmt.Errorf("%d operations are not in the trace: it must be of the whole run, without --from and --to", line.Operations)
+		return fmt.Errorf("%d operations are not in the trace: record the whole run, without --from and --to", line.Operations)
 	case line.Left != "":
 		h.whole = true
 	}
@@ -157,7 +157,7 @@ func (h *histories) operation(text string) error {
 	for _, op := range ops {
 		i, known := h.of[op.Group]
 		if !known {
-			return fmt.Errorf("an operation of %q, which is no load", op.Group)
+			return fmt.Errorf("an operation belongs to %q, which is not a workload of this trace", op.Group)
 		}
 		if i >= 0 {
 			h.imports[i].History = append(h.imports[i].History, op)

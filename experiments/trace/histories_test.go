@@ -49,17 +49,17 @@ func TestWrongTraceFilesAreExplained(t *testing.T) {
 	const head = `{"trace":1}` + "\n" + `{"load":"left","calls":"store","key":"key"}` + "\n"
 	const whole = `{"left":"out","operations":"0"}`
 	for _, c := range []struct{ file, want string }{
-		{"", "the trace ends early"},
-		{head, "the trace ends early"},
-		{`{"trace":2}`, "line 1: format 2; this program reads 1"},
+		{"", "the trace is truncated"},
+		{head, "the trace is truncated"},
+		{`{"trace":2}`, "line 1: the trace has format version 2, but this program reads version 1"},
 		{head + `{"operation":"0 left/0 1s..2s read k1 -> nil"`, "line 3: unexpected end of JSON input"},
 		{head + `{"operation":"0 left/0 1s..2s reed k1 -> nil"}`, `line 3: line 1, column 17: "reed" is not a kind of operation: use read, write, delete, cas, append, read-many, write-many or txn`},
-		{head + `{"operation":"0 right/0 1s..2s read k1 -> nil"}`, `line 3: an operation of "right", which is no load`},
-		{head + `{"left":"out","operations":"7"}`, "line 3: 7 operations are not in the trace: it must be of the whole run, without --from and --to"},
-		{head + `{"desk":0,"operation":"0 right/0 1s..2s read k1 -> nil"}`, `line 3: an operation of "right", which is no load`},
+		{head + `{"operation":"0 right/0 1s..2s read k1 -> nil"}`, `line 3: an operation belongs to "right", which is not a workload of this trace`},
+		{head + `{"left":"out","operations":"7"}`, "line 3: 7 operations are not in the trace: record the whole run, without --from and --to"},
+		{head + `{"desk":0,"operation":"0 right/0 1s..2s read k1 -> nil"}`, `line 3: an operation belongs to "right", which is not a workload of this trace`},
 		{head + `{"operatoin":"0 left/0 1s..2s read k1 -> nil","desk":0}`, "line 3: the operation is missing"},
 		{head + `{"oper` + "\n" + whole, "line 3: unexpected end of JSON input"},
-		{head + `{"load":"right","calls":"store"}`, `line 3: the loads that call "store" differ in their key`},
+		{head + `{"load":"right","calls":"store"}`, `line 3: the workloads that call "store" use different kinds of key`},
 		{head + strings.Repeat("x", 1<<20), "bufio.Scanner: token too long"},
 		{head + `{"message":"whatever"` + "\n" + whole, ""},
 	} {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"nines/sim"
 )
@@ -76,6 +77,12 @@ func (x *Index) CauseName(c sim.Cause) string {
 
 // FaultName prints which fault it is: of several episodes, which one.
 func (x *Index) FaultName(i int64) string { return x.faults[i] }
+
+// quotedFault is FaultName for use in a sentence: fault "flap" (2 of 10).
+func (x *Index) quotedFault(i int64) string {
+	name := x.Faults[i].Name
+	return fmt.Sprintf("fault %q%s", name, strings.TrimPrefix(x.FaultName(i), name))
+}
 
 func faultNames(faults []Fault) []string {
 	of, episode := make(map[string]int), make(map[string]int)

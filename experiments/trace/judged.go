@@ -21,7 +21,7 @@ func (op *Operation) judged(witness history.History) (attempts []*Operation) {
 func (x *Index) judgedAttempts(op *Operation, witness history.History) (told []Sentence) {
 	for _, attempt := range op.judged(witness) {
 		if attempt != op {
-			told = append(told, Sentence{attempt.Invoke, "the rule judges this attempt of " + x.askedAndAnswered(attempt)})
+			told = append(told, Sentence{attempt.Invoke, "the check evaluates this attempt of " + x.askedAndAnswered(attempt)})
 		}
 	}
 	return told

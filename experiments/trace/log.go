@@ -190,7 +190,7 @@ func (x *Index) passage(m *Message) string {
 		text += " (" + m.Text + ")"
 	}
 	if m.Copy {
-		text += ", a copy"
+		text += ", a duplicate"
 	}
 	text += ": " + x.fate(m)
 	if m.Tries > 0 {

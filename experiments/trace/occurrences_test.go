@@ -58,7 +58,7 @@ func TestARequestIsNoRead(t *testing.T) {
 			t.Errorf("it says %q", word)
 		}
 	}
-	if !strings.Contains(said, "users' request at client.1 ") {
+	if !strings.Contains(said, "the request by \"users\" at client.1 ") {
 		t.Errorf("it says\n%.1000s", said)
 	}
 }
@@ -93,19 +93,19 @@ func hours() *trace.Trace {
 // TestOccurrencesAreTold each sort with its meaning at first, and masses in one
 // line, except what came of a fault.
 func TestOccurrencesAreTold(t *testing.T) {
-	want := `0.000 s: the run begins with array.1, and clients of users
-90.000 s: array: failure (a disk failed)
-90.000 s: array: repair until 01:00:00.000 (SMART told it)
-02:00:00.000: array: failure
-03:00:00.000: array: failure
-04:00:00.000: array: failure
-06:30:00.000: dead begins: a failure takes out array.1
-07:00:00.000: array: failure
-08:00:00.000: since 05:00:00.000 array: failure 3 times more
-1 d 01:00:00: array: loss, amount 4,096 (data is gone)
-2 d 00:00:00: users' read of block 7 at array.1 gets no answer before the run ends: no message of it is lost, but dead was at work
-2 d 01:00:00: array: repair until the end
-2 d 02:00:00: the run ends: of 1 request 1 was never answered
+	want := `0.000 s: the run begins with array.1, and clients of "users"
+90.000 s: system "array": failure (a disk failed)
+90.000 s: system "array": repair until 01:00:00.000 (SMART told it)
+02:00:00.000: system "array": failure
+03:00:00.000: system "array": failure
+04:00:00.000: system "array": failure
+06:30:00.000: fault "dead" begins: a failure takes out array.1
+07:00:00.000: system "array": failure
+08:00:00.000: system "array": failure occurred 3 more times since 05:00:00.000
+1 d 01:00:00: system "array": loss, amount 4,096 (data is gone)
+2 d 00:00:00: the read of block 7 by "users" at array.1 gets no response before the run ends: none of its messages was lost, but fault "dead" was active
+2 d 01:00:00: system "array": repair until the end
+2 d 02:00:00: the run ends: of 1 request, 1 was left without a response
 `
 	if said := told(hours().Story()); said != want {
 		t.Errorf("it says\n%s", said)
@@ -137,13 +137,13 @@ func TestTheLogChoosesOccurrences(t *testing.T) {
 // TestSeveralMachinesCrash and one crashes; a site is one.
 func TestSeveralMachinesCrash(t *testing.T) {
 	for want, machines := range map[string][]int64{
-		"pay.1 crashes": {0}, "pay.1 and pay.2 crash": {0, 1}, "eu (pay.3 and pay.4) crashes": {2, 3},
+		"pay.1 crashes": {0}, "pay.1 and pay.2 crash": {0, 1}, "site \"eu\" (pay.3 and pay.4) crashes": {2, 3},
 	} {
 		x := trace.Trace{
 			Nodes:  []trace.Node{{Name: "pay.1"}, {Name: "pay.2"}, {Name: "pay.3", Site: "eu"}, {Name: "pay.4", Site: "eu"}, {Name: "front.1"}},
 			Faults: []trace.Fault{{Name: "dead", Kind: "crash", Targets: [][]int64{machines}, From: 1, To: sim.Never}},
 		}
-		if story := x.Story(); !slices.ContainsFunc(story, func(s trace.Sentence) bool { return s.Text == "dead begins: "+want }) {
+		if story := x.Story(); !slices.ContainsFunc(story, func(s trace.Sentence) bool { return s.Text == "fault \"dead\" begins: "+want }) {
 			t.Errorf("%q says nobody: %v", want, story)
 		}
 	}

@@ -70,18 +70,18 @@ type Place struct {
 // Loss is some messages of one kind that perished in the same way.
 type Loss struct {
 	At    sim.Time // the first one
-	What  string   // "the request", "the answer", or their kind
+	What  string   // "the request", "the response", or their kind
 	Fate  Fate
 	Fault string // may be empty
 	Count int64
 }
 
 var lossWords = map[Fate]string{
-	Lost: "got lost on the link", Cut: "got cut off", Overflowed: "found the link full", Corrupted: "got corrupted",
-	Missed: "found nobody running", Refused: "found the queue full", Discarded: "got lost in a crash",
+	Lost: "got lost on the link", Cut: "got dropped by a partition", Overflowed: "found the link full", Corrupted: "got corrupted",
+	Missed: "found the receiver down", Refused: "found the queue full", Discarded: "got lost in a crash",
 }
 
-// String says "the request got cut off (fault cut)", or "3 store messages got lost on the link".
+// String says `the request got dropped by a partition (fault "cut")`, or "3 store messages got lost on the link".
 func (l Loss) String() string {
 	text := l.What
 	if text != theRequest && text != theAnswer {
@@ -89,7 +89,7 @@ func (l Loss) String() string {
 	}
 	text += " " + lossWords[l.Fate]
 	if l.Fault != "" {
-		text += " (fault " + l.Fault + ")"
+		text += fmt.Sprintf(" (fault %q)", l.Fault)
 	}
 	return text
 }
@@ -131,7 +131,7 @@ const (
 	itCrashed     = "it crashed"
 	callerCrashed = "the caller crashed"
 
-	theRequest, theAnswer = "the request", "the answer"
+	theRequest, theAnswer = "the request", "the response"
 )
 
 // origin descends to the last child that had failed, or was still under way, when the answer was due.
@@ -180,9 +180,9 @@ func (r *Request) Finding() string {
 	case r.Root.Outcome != ask.OK:
 		return fmt.Sprintf("It failed %s: %s.", s.where(), r.trouble(s))
 	case troubled(r.Root) && s.Outcome == ask.OK && s.Reason == degraded:
-		return fmt.Sprintf("Optional calls were left out %s.", s.where())
+		return fmt.Sprintf("Optional calls were skipped %s.", s.where())
 	case troubled(r.Root):
-		return fmt.Sprintf("A fallback stood in for what failed %s: %s.", s.where(), r.trouble(s))
+		return fmt.Sprintf("A fallback was used after a failure %s: %s.", s.where(), r.trouble(s))
 	}
 	where := s.where()
 	if s.Role == Client && len(s.Children) == 0 {
@@ -196,7 +196,7 @@ func (r *Request) Finding() string {
 func (r *Request) trouble(s *Span) string {
 	what := cmp.Or(s.Reason, s.Outcome.String())
 	if s.To > r.Root.To || !troubled(s) || s.Reason == Unanswered {
-		what = "no answer in time"
+		what = "no response in time"
 	}
 	var losses []string
 	for _, l := range s.Losses {
@@ -214,9 +214,9 @@ func (r *Request) trouble(s *Span) string {
 func (s *Span) where() string {
 	switch s.Role {
 	case Call:
-		return "at " + s.At.Machine + ", in its call to " + s.Peer.System
+		return fmt.Sprintf("at %s, in its call to %q", s.At.Machine, s.Peer.System)
 	case Wait:
-		return "at " + s.At.Machine + ", waiting for a connection to " + s.Peer.System
+		return fmt.Sprintf("at %s, waiting for a connection to %q", s.At.Machine, s.Peer.System)
 	case Client:
 		return "between " + s.At.Machine + " and " + s.Peer.Machine
 	}
@@ -227,5 +227,5 @@ func (s *Span) under() string {
 	if s.Fault == "" {
 		return ""
 	}
-	return ", during the fault " + s.Fault
+	return fmt.Sprintf(", during fault %q", s.Fault)
 }

@@ -49,16 +49,16 @@ measure: {to: 1500ms}`
   web.1 1ms+27ms ok
    web.1 11ms+17ms ok
     pay.1 12ms+15ms ok
-The largest part of its time, 52%, was spent at pay.1, during the fault f.`},
-		{"", "slow: pay, factor: 10, at: 0s", "    pay.1 12ms+50ms ok\nIt failed at pay.1: no answer in time, during the fault f."},
-		{"", "crash: pay, at: 1014ms", "    pay.1 12ms+2ms unknown, it crashed\nIt failed at pay.1: it crashed, during the fault f."},
+The largest part of its time, 52%, was spent at pay.1, during fault "f".`},
+		{"", "slow: pay, factor: 10, at: 0s", "    pay.1 12ms+50ms ok\nIt failed at pay.1: no response in time, during fault \"f\"."},
+		{"", "crash: pay, at: 1014ms", "    pay.1 12ms+2ms unknown, it crashed\nIt failed at pay.1: it crashed, during fault \"f\"."},
 		{"", "kill: pay, at: 1014ms", "   web.1 11ms+4ms unknown, connection reset\n    pay.1 12ms+2ms unknown, it crashed\n"},
 		{"", "kill: pay, at: 500ms", "   web.1 11ms+2ms fail, connection refused\n"},
 		{"", "crash: web, at: 1014ms", "   web.1 11ms+3ms unknown, the caller crashed\n    pay.1 12ms+5ms ok\nIt failed at web.1: it crashed"},
-		{"", "partition: [web, pay], at: 1014ms", "It failed between web.1 and pay.1: the answer got cut off (fault f)."},
+		{"", "partition: [web, pay], at: 1014ms", "It failed between web.1 and pay.1: the response got dropped by a partition (fault \"f\")."},
 		{", pool: 1, times: 2, parallel: true", "slow: pay, factor: 1.2, at: 0s", "   web.1 11ms+16ms ok\n    web.1 11ms+8ms ok\n    web.1 19ms+8ms ok\n"},
-		{", pool: {size: 1, wait: 3ms}, times: 2, parallel: true", "slow: pay, factor: 1.2, at: 0s", "It failed at web.1, waiting for a connection to pay: no free connection in the pool."},
-		{", fallback: true", "crash: pay, at: 0s", "A fallback stood in for what failed between web.1 and pay.1: the request found nobody running (fault f)."},
+		{", pool: {size: 1, wait: 3ms}, times: 2, parallel: true", "slow: pay, factor: 1.2, at: 0s", "It failed at web.1, waiting for a connection to \"pay\": no free connection in the pool."},
+		{", fallback: true", "crash: pay, at: 0s", "A fallback was used after a failure between web.1 and pay.1: the request found the receiver down (fault \"f\")."},
 	} {
 		all := requests(t, fmt.Sprintf(scenario, c.policies, c.fault), trace.Selection{})
 		if got := outline(all[0]); len(all) != 1 || !strings.Contains(got, c.want) {
@@ -81,8 +81,8 @@ measure: {to: 3s}`, trace.Selection{})
 		findings = append(findings, r.Finding())
 	}
 	want := []string{
-		"It failed at web.1, in its call to pay: refused by the breaker.",
-		"It failed between web.1 and pay.1: the request found nobody running (fault f).",
+		"It failed at web.1, in its call to \"pay\": refused by the breaker.",
+		"It failed between web.1 and pay.1: the request found the receiver down (fault \"f\").",
 	}
 	if slices.Sort(findings); !slices.Equal(findings, want) {
 		t.Errorf("got %q, want one of each sort: %q", findings, want)

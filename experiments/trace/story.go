@@ -108,7 +108,7 @@ func (s *teller) opening() {
 	}
 	var here []string
 	for _, site := range sites {
-		here = append(here, "at "+site+": "+company(there[site]))
+		here = append(here, fmt.Sprintf("at %q: %s", site, company(there[site])))
 	}
 	s.say(sim.Start, "the run begins; %s", strings.Join(here, "; "))
 }
@@ -127,7 +127,7 @@ func company(all []Node) string {
 		who = append(who, list(machines))
 	}
 	if len(clients) > 0 {
-		who = append(who, "clients of "+list(clients))
+		who = append(who, "clients of "+list(words.Quoted(clients)))
 	}
 	return cmp.Or(strings.Join(who, ", and "), "nobody")
 }
@@ -143,13 +143,13 @@ func (s *teller) ending() {
 	switch n := uint64(len(t.Operations)); {
 	case n == 0:
 	case ends.ok == n && n > 1:
-		text += fmt.Sprintf(": all %s were answered in time", requests)
+		text += fmt.Sprintf(": all %s were served within the deadline", requests)
 	default:
-		text += fmt.Sprintf(": of %s %s", requests, &ends)
+		text += fmt.Sprintf(": of %s, %s", requests, &ends)
 	}
 	s.say(t.Run.End, "%s", text)
 	if missing := t.Left.String(); missing != "" {
-		s.say(t.Run.End, "%s: what is told may not be all", missing)
+		s.say(t.Run.End, "%s: this timeline may be incomplete", missing)
 	}
 }
 
@@ -171,13 +171,13 @@ func (t *tally) add(op *Operation) {
 	}
 }
 
-// String names what there was: "121 were refused, 259 were never answered".
+// String names what there was: "121 were refused, 259 were left without a response".
 func (t *tally) String() string {
 	var parts []string
 	for _, p := range []struct {
 		n    uint64
 		what string
-	}{{t.ok, "answered in time"}, {t.refused, "refused"}, {t.late, "answered too late"}, {t.unanswered, "never answered"}} {
+	}{{t.ok, "served within the deadline"}, {t.refused, "refused"}, {t.late, "served too late"}, {t.unanswered, "left without a response"}} {
 		if p.n > 0 {
 			parts = append(parts, were(p.n)+" "+p.what)
 		}

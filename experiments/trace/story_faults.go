@@ -30,7 +30,7 @@ func (s *teller) faults() {
 		f := &s.x.Faults[i]
 		if more := left[f.Name]; more > 0 {
 			left[f.Name] = 0
-			s.say(s.x.Run.End, "%s struck %s more", f.Name, words.Count(words.Grouped(more), "time"))
+			s.say(s.x.Run.End, "fault %q occurred %s", f.Name, words.Count(words.Grouped(more), "more time"))
 		}
 	}
 }
@@ -65,7 +65,7 @@ func (s *teller) decisive(broken []Violation) (all []moment) {
 }
 
 func (s *teller) episode(i int64) {
-	f, name := &s.x.Faults[i], s.x.FaultName(i)
+	f, name := &s.x.Faults[i], s.x.quotedFault(i)
 	s.turns = append(s.turns, f.From, f.To)
 	effect := f.Effect
 	if effect != "" && !unicode.IsDigit(rune(effect[0])) { // which would have a subject of its own
@@ -82,7 +82,7 @@ func (s *teller) episode(i int64) {
 	case f.To != sim.Never:
 		s.say(f.To, "%s ends after %s%s", name, span(f.To.Sub(f.From)), and)
 	case effect != "":
-		s.say(s.x.Run.End, "%s, in all: %s", name, effect)
+		s.say(s.x.Run.End, "%s, over the whole run: %s", name, effect)
 	}
 	s.say(f.From, "%s", begins)
 }
@@ -134,7 +134,7 @@ func (x *Index) groupName(group []int64) (name string, plural bool) {
 		}
 	}
 	if at == len(machines) && at > 1 {
-		return fmt.Sprintf("%s (%s)", site, list(machines)), false
+		return fmt.Sprintf("site %q (%s)", site, list(machines)), false
 	}
 	return list(machines), len(machines) > 1
 }

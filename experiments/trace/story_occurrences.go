@@ -65,16 +65,17 @@ func (s *teller) masses(tale Tale, all []Occurrence) {
 	for _, c := range all {
 		sum += c.Amount
 	}
-	text := fmt.Sprintf("since %s %s: %s %s more", instant(all[0].From), tale.System, tale.Event, words.Count(words.Grouped(len(all)), "time"))
+	text := fmt.Sprintf("system %q: %s occurred %s since %s", tale.System, tale.Event, words.Count(words.Grouped(len(all)), "more time"), instant(all[0].From))
 	if sum != int64(len(all)) { // each is one, and the number has been told
 		text += amount(sum)
 	}
 	s.say(all[len(all)-1].From, "%s", text)
 }
 
-// occurrence prints what a system told: "store: split-brain until 25.008 s".
+// occurrence prints what a system told: `system "store": split-brain until 25.008 s`.
 func (x *Index) occurrence(c Occurrence) string {
-	text := x.happening(c)
+	system := x.Tales[c.Tale].System
+	text := fmt.Sprintf("system %q%s", system, strings.TrimPrefix(x.happening(c), system))
 	if c.To != c.From {
 		text += x.until(c)
 	}

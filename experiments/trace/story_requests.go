@@ -56,9 +56,9 @@ func (s *teller) first(op *Operation) {
 	case len(lost) > 0:
 		text += ": " + s.x.fell(lost)
 	case fault != None:
-		text += fmt.Sprintf(": no message of it is lost, but %s was at work", s.x.FaultName(fault))
+		text += fmt.Sprintf(": none of its messages was lost, but %s was active", s.x.quotedFault(fault))
 	default:
-		text += ": no message of it is lost"
+		text += ": none of its messages was lost"
 	}
 	s.told[op.Cause] = true
 	s.say(op.Invoke, "%s", text)
@@ -69,13 +69,13 @@ func ended(op *Operation) string {
 	text := "fails with unknown effect at"
 	switch {
 	case op.Return == sim.Never:
-		return "gets no answer before the run ends"
+		return "gets no response before the run ends"
 	case unanswered(op):
-		return "gets no answer until " + instant(op.Return)
+		return "still has no response at " + instant(op.Return)
 	case op.Outcome == ask.Fail:
 		text = "is refused at"
 	case op.Outcome == ask.OK:
-		text = "is answered too late, at"
+		text = "is served too late, at"
 	}
 	text += " " + instant(op.Return)
 	if op.Reason != "" {
@@ -94,11 +94,11 @@ func possessive(name string) string {
 
 // asked prints an operation as the subject of a sentence.
 func (x *Index) asked(op *Operation) string {
-	return fmt.Sprintf("%s %s at %s", possessive(op.Group), x.teller(op).Noun(&op.Op), x.NodeName(op.Node))
+	return fmt.Sprintf("the %s by %q at %s", x.teller(op).Noun(&op.Op), op.Group, x.NodeName(op.Node))
 }
 
-// fell prints what became of messages that were lost: "query to B1, B2 and B3
-// stopped by cut".
+// fell prints what became of messages that were lost: `query to B1, B2 and B3
+// was dropped by fault "cut"`.
 func (x *Index) fell(lost []*Message) string {
 	type end struct {
 		kind  string
@@ -116,7 +116,7 @@ func (x *Index) fell(lost []*Message) string {
 	for i, e := range ends {
 		what := "was " + e.fate.String()
 		if e.fault != None {
-			what = "stopped by " + x.FaultName(e.fault)
+			what = "was dropped by " + x.quotedFault(e.fault)
 		}
 		parts[i] = fmt.Sprintf("%s to %s %s", e.kind, list(whom[e]), what)
 	}
@@ -129,15 +129,15 @@ func (s *teller) others(f *failure) {
 		return
 	}
 	last := slices.MaxFunc(f.ops, func(a, b *Operation) int { return cmp.Compare(a.Return, b.Return) })
-	why := ", and no fault took a message of theirs"
+	why := ", although no fault dropped their messages"
 	if f.fault != "" {
-		why = " because of " + f.fault
+		why = fmt.Sprintf(" because of fault %q", f.fault)
 	}
 	var ends tally
 	for _, op := range f.ops {
 		ends.add(op)
 	}
-	s.say(last.Return, "since %s %s of %s had no success%s: %s",
+	s.say(last.Return, "since %s, %s from %q failed%s: %s",
 		instant(f.ops[0].Invoke), words.Count(words.Grouped(len(f.ops)), "request"), f.load, why, &ends)
 }
 
@@ -165,11 +165,11 @@ func (s *teller) recovery(f *failure) {
 	if first == nil {
 		return // it asked for nothing any more, or in vain, as was told
 	}
-	later := span(first.Return.Sub(over)) + " later"
+	later := span(first.Return.Sub(over)) + " ago"
 	if first.Return == over {
-		later = "at once"
+		later = "just now"
 	}
-	s.say(first.Return, "%s is answered, the first success of %s after %s, %s", s.x.asked(first), f.load, s.x.FaultName(f.last), later)
+	s.say(first.Return, "%s succeeds, the first success for %q since %s ended (%s)", s.x.asked(first), f.load, s.x.quotedFault(f.last), later)
 }
 
 // testimoniesMax keeps a story short if a witness has all increments of a counter.
@@ -195,7 +195,7 @@ func (s *teller) violation(v *Violation) {
 	s.say(known, "here %s is violated: %s", v.Rule, v.Reason)
 	first := max(0, len(v.Witness)-testimoniesMax)
 	if first > 0 {
-		s.say(v.Witness[0].Invoke, "the counterexample to %s begins; only the last %d of its %d operations are told", v.Rule, testimoniesMax, len(v.Witness))
+		s.say(v.Witness[0].Invoke, "the counterexample to %s begins; only the last %d of its %d operations are shown", v.Rule, testimoniesMax, len(v.Witness))
 	}
 	for i := first; i < len(v.Witness); i++ {
 		op := s.x.Operation(v.Witness[i].Cause)
@@ -240,7 +240,7 @@ func (s *teller) testimony(op *Operation, decisive sim.Time) {
 		text += "; " + s.x.fell(lost)
 	}
 	for _, m := range slow {
-		text += fmt.Sprintf("; %s to %s was still under way", m.Kind, s.x.NodeName(m.To))
+		text += fmt.Sprintf("; %s to %s was still in flight", m.Kind, s.x.NodeName(m.To))
 	}
 	s.say(op.Invoke, "%s", text)
 }

@@ -70,19 +70,19 @@ measure: {to: 11s}
 // A story and a chain have the same words for a fault.
 func TestFaultsAreToldWithTheirGroupsAndParameters(t *testing.T) {
 	for fault, want := range map[string]string{
-		"bridge: [db.4, db.2+db.3, db.1]":         "db.2 and db.3 are cut off from db.1, but db.4 still reaches each side",
-		"bridge: [db.4+db.5, db.1, db.2, db.3]":   "[db.1], [db.2], [db.3] are cut off from each other, but db.4 and db.5 still reach each side",
-		"partition: [db.1, db.2+db.3, db.4]":      "[db.1], [db.2 and db.3], [db.4] are cut off from each other",
-		"partition: [db.1, db.2], loss: 7%":       "db.1 is cut off from db.2: 7% lost",
-		"one-way: [db.1+db.2, db.3], hold: true":  "what db.1 and db.2 send does not reach db.3; messages wait until the cut ends",
-		"degrade: [db.1+db.2, db.3], loss: 100%":  "the links from db.1 and db.2 to db.3 get worse in both directions: 100% lost",
+		"bridge: [db.4, db.2+db.3, db.1]":         "db.2 and db.3 are partitioned from db.1, but db.4 still reaches each side",
+		"bridge: [db.4+db.5, db.1, db.2, db.3]":   "[db.1], [db.2], [db.3] are partitioned from each other, but db.4 and db.5 still reach each side",
+		"partition: [db.1, db.2+db.3, db.4]":      "[db.1], [db.2 and db.3], [db.4] are partitioned from each other",
+		"partition: [db.1, db.2], loss: 7%":       "db.1 is partitioned from db.2: 7% lost",
+		"one-way: [db.1+db.2, db.3], hold: true":  "messages from db.1 and db.2 do not reach db.3; messages are held until the partition heals",
+		"degrade: [db.1+db.2, db.3], loss: 100%":  "the links from db.1 and db.2 to db.3 degrade in both directions: 100% lost",
 		"slow-disk: db.1, factor: 3":              "disk access is slow on db.1: 3 times the latency",
 		"full-disk: db.1":                         "disk space runs out on db.1",
 		"full-disk: db.1, after: 1KiB":            "disk space runs out on db.1: once 1024B are in use",
 		"lost-writes: array.disk2":                "some disk writes are lost on array.disk2: 1% of all writes",
 		"leak: db.1, fills: 'uniform(1s, 2s)'":    "memory leaks on db.1: full after uniform(1s, 2s)",
 		"fail: array.disk1+array.disk2":           "a failure takes out array.disk1 and array.disk2",
-		"fail: each(disk), life: exponential(1y)": "each(disk) fails when its lifetime is over",
+		"fail: each(disk), life: exponential(1y)": "each(disk) fails once its time to failure has elapsed",
 
 		"late-message: [db.1, db.2], message: 'hold: true'": "it waits for a message from db.1 to db.2, to hold it back",
 	} {
@@ -90,10 +90,10 @@ func TestFaultsAreToldWithTheirGroupsAndParameters(t *testing.T) {
 systems: {db: {kind: raft, replicas: 5}, array: {kind: raid}}
 faults: {it: {`+fault+`, at: 0s}}
 measure: {to: 20ms}`, false)
-		if story := told(recorded.Story()); !strings.Contains(story, "it begins: "+want+"\n") {
+		if story := told(recorded.Story()); !strings.Contains(story, "fault \"it\" begins: "+want+"\n") {
 			t.Errorf("want %q in the story\n%s", want, story)
 		}
-		if chain, _ := closeUps(figure); !strings.Contains(chain, ": "+want+" (it)") {
+		if chain, _ := closeUps(figure); !strings.Contains(chain, ": "+want+" (fault \"it\")") {
 			t.Errorf("want %q in the chain\n%s", want, chain)
 		}
 	}

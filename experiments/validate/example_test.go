@@ -35,7 +35,7 @@ mutant:  {asks-twice: {systems.store.protocol: abd}}
 	fmt.Println(rows[0].Noticed())
 	// Output:
 	// cost agrees – expected 4, simulated 4 in all 10 runs
-	// turned red by asks-twice
+	// detects asks-twice
 }
 
 // The rows that are shipped are scenarios like any other.

@@ -18,7 +18,7 @@ const (
 
 // origins are in order: a row has the last one that any of its claims has.
 var origins = []origin{
-	{"closed-form", "closed form"}, {"measured", "measured"}, {"published", "published"},
+	{"closed-form", "analytical"}, {"measured", "measured"}, {"published", "published"},
 	{"own-model", "own model"}, {unstated, "not stated"}, {fitted, "fitted"},
 }
 
@@ -79,7 +79,7 @@ func Summary(rows []Row) (sentences []string) {
 		sentences = append(sentences, "By origin: "+strings.Join(parts, ", "))
 	}
 	if len(others) < len(rows) {
-		sentences = append(sentences, "Counted apart, because a fit is no evidence: "+counts[fitted].text("fitted row", mutants))
+		sentences = append(sentences, "Counted separately, as a fit is not evidence: "+counts[fitted].text("fitted row", mutants))
 	}
 	return sentences
 }
@@ -96,9 +96,9 @@ func (t Tally) text(noun string, mutants bool) string {
 	}
 	switch {
 	case t.Survived > 0:
-		text += "; " + words.Count(t.Survived, "row") + " that no mutant turns red: no evidence"
+		text += "; " + words.Count(t.Survived, "row") + " with no failing mutant (deliberate bug): no evidence"
 	case mutants:
-		text += "; each is turned red by a mutant"
+		text += "; each detects a mutant (deliberate bug)"
 	}
 	return text
 }

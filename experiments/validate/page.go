@@ -43,14 +43,14 @@ func WritePage(w io.Writer, rows []Row, o Origin) error {
 }
 
 const lesson = `Each row is an ordinary scenario with expected values. It agrees if the whole
-interval of what was simulated lies within the tolerance. An expected value has
+confidence interval of the result lies within the tolerance. An expected value has
 one of these origins:
 
-closed form  a formula, or its numerical solution
-measured     we measured the real thing
+analytical   a formula, or its numerical solution
+measured     our own measurement of the real system
 published    a number from other people's measurement or simulation
 own model    our own separate model, which shares no code with the simulator
-fitted       parameters were chosen to get this value, so agreement is no evidence`
+fitted       parameters were chosen to get this value, so agreement is not evidence`
 
 // statusOf is what became of a row, in the words of a page. A row that notices
 // none of its mutants has failed.
@@ -85,7 +85,7 @@ func (r *Row) Noticed() string {
 	case len(r.Mutants) == 0:
 		return "has no mutant"
 	case len(red) == 0:
-		return "survives " + words.Agree(len(r.Mutants), "its mutant", fmt.Sprintf("all %d of its mutants", len(r.Mutants)))
+		return "does not detect " + words.Agree(len(r.Mutants), "its mutant", fmt.Sprintf("any of its %d mutants", len(r.Mutants)))
 	}
-	return "turned red by " + strings.Join(red, ", ")
+	return "detects " + strings.Join(red, ", ")
 }

@@ -269,7 +269,7 @@ func TestPage(t *testing.T) {
 	if err := validate.WritePage(&b, rows, validate.Origin{Seed: 3, Again: "nines validate cost", Tool: "nines"}); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"agrees; turned red by a", "4 in all 10 runs", "a book", "nines validate cost", "1 met"} {
+	for _, want := range []string{"agrees; detects a", "4 in all 10 runs", "a book", "nines validate cost", "1 met"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("the page lacks %q", want)
 		}

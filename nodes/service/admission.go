@@ -105,7 +105,7 @@ func (o *Overload) validate() error {
 		adaptive = o.Adaptive.Validate()
 	}
 	if o.HeaderTimeout < 0 {
-		return fmt.Errorf("a header time-out of %v must not be negative", o.HeaderTimeout)
+		return fmt.Errorf("a header timeout of %v must not be negative", o.HeaderTimeout)
 	}
 	return cmp.Or(rate, adaptive)
 }

@@ -69,7 +69,7 @@ func (m Model) judge(h history.History, budget int64) Verdict {
 		v.Reason = because("gave up after %d steps", steps)
 	case Violated:
 		v.Witness, steps = m.shorten(h, budget)
-		v.Reason = because("%s", cmp.Or(m.Violation, "in no order can these operations have had these answers"))
+		v.Reason = because("%s", cmp.Or(m.Violation, "no order of these operations explains their results"))
 		v.Steps += steps
 	}
 	return v

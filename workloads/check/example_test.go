@@ -82,7 +82,7 @@ func ExampleReadYourWrites() {
 	`)
 	fmt.Println(check.ReadYourWrites(h, 0))
 	// Output:
-	// read-your-writes: violated on key 1: read 1 returned nil although the same client had ended write 0 of value 7 before
+	// read-your-writes: violated on key 1: read 1 returned nil although the same client had completed write 0 of value 7 before
 	//   0  a/0  0s..1s  write k1 7  -> ok
 	//   1  a/0  2s..3s  read k1     -> nil
 }
@@ -94,7 +94,7 @@ func ExampleMonotonicReads() {
 		2 b/0  4s..5s  read  k1   -> nil
 	`)
 	fmt.Println(check.MonotonicReads(h, 0).Reason)
-	// Output: read 2 returned nil although the same client had ended read 1 of value 7 before
+	// Output: read 2 returned nil although the same client had completed read 1 of value 7 before
 }
 
 func ExampleMeasureStaleness() {

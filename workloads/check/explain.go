@@ -18,7 +18,7 @@ func explain(witness []*history.Op) Reason {
 			}
 		}
 	}
-	return because("in no order can these %d operations have had these answers, and no other operation could help", len(witness))
+	return because("no order of these %d operations explains their results, even with the other operations of the history", len(witness))
 }
 
 // firstChange returns the first operation to begin of those that may have put

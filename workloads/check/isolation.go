@@ -28,10 +28,10 @@ func Isolations() []Rule {
 		snapshot = always + ", internal inconsistency, lost updates, write conflicts, G-single"
 	)
 	return []Rule{
-		realTime.rule("strict-serializable", "Transactions seem to run one at a time, and one that ended before another began comes first."+
+		realTime.rule("strict-serializable", "Transactions appear to run one at a time, and one that ended before another began comes first."+
 			snapshot+", G-nonadjacent, G2-item, and the same cycles with real time."),
-		serial.rule("serializable", "Transactions seem to run one at a time, in some order."+snapshot+", G-nonadjacent and G2-item."),
-		snapshots.rule("snapshot-isolation", "A transaction reads from one snapshot, and of two that write the same key one sees the other."+
+		serial.rule("serializable", "Transactions appear to run one at a time, in some order."+snapshot+", G-nonadjacent and G2-item."),
+		snapshots.rule("snapshot-isolation", "A transaction reads from one snapshot, and if two transactions write the same key, one of them sees the other's write."+
 			snapshot+" and G-nonadjacent."),
 		readCycles.rule("read-committed", "A transaction sees its own writes, and otherwise only what was committed."+always+" and internal inconsistency."),
 	}

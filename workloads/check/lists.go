@@ -47,7 +47,7 @@ func (l *list) linearizable(ops []*history.Op) Verdict {
 	}
 	for i, read := range l.reads {
 		if i > 0 && !slices.Equal(l.reads[i-1].List, read.List[:len(l.reads[i-1].List)]) {
-			reason := because("read %v and read %v contradict each other: neither list begins the other",
+			reason := because("read %v and read %v contradict each other: neither list is a prefix of the other",
 				l.reads[i-1].ID, read.ID)
 			return violation(linearizable, reason, l.reads[i-1], read)
 		}

@@ -94,7 +94,7 @@ func orphaned(orphans []orphan, ops []*history.Op) Verdict {
 	o := orphans[0]
 	culprit, answer := idle[o.value], "failed"
 	if culprit.Mismatch {
-		answer = "found another value than it expected"
+		answer = "did not find the expected value"
 	}
 	reason := because("%v %v found %v, but %v %v of it %s: it should have had no effect",
 		o.op.Verb, o.op.ID, o.value, culprit.Verb, culprit.ID, answer)

@@ -18,7 +18,7 @@ func (r Rule) JudgesDeletes() bool { return r.Name == linearizable || r.Name == 
 // Rules returns all of them, the strictest first.
 func Rules() []Rule {
 	return []Rule{
-		{linearizable, "Every operation seems to take effect at one instant between its invocation and its answer (Herlihy and Wing, 1990).", Linearizable},
+		{linearizable, "Every operation appears to take effect atomically at some instant between its invocation and its response (Herlihy and Wing, 1990).", Linearizable},
 		{causal, "No read returns a value that was replaced by a write on which the read depends, through any chain of clients and keys. This is causal consistency, the model CC of Bouajjani et al. (2017). Writes that do not depend on each other may be seen in any order.", Causal},
 		{readYourWrites, "After a client's write was acknowledged, that client never reads an older value (Terry et al., 1994).", ReadYourWrites},
 		{monotonicReads, "After a client has read a value, it never reads an older one (Terry et al., 1994).", MonotonicReads},

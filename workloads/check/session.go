@@ -52,7 +52,7 @@ func checkSessions(h history.History, check string, kind *ask.Verb) Verdict {
 
 // noRegister is the verdict on a key whose reads do not name their writes.
 func noRegister(check string, key uint64) Verdict {
-	reason := because("this rule is judged only where all operations are reads, and writes of unique values")
+	reason := because("this check applies only if every operation is a read, or a write of a unique value")
 	return Verdict{Status: Undecided, Check: check, Key: key, Reason: reason}
 }
 
@@ -108,11 +108,11 @@ func (r *register) written(op *history.Op) sim.Time { return r.of(op).write.Invo
 func (r *register) backwards(check string, knew, read *history.Op) Verdict {
 	older, newer := r.of(read), r.of(knew).write
 	first := older.first()
-	reason := because("%s although the same client had ended %s before, and %v is older: %s had ended before %s began",
+	reason := because("%s although the same client had completed %s before, and %v is older: %s had ended before %s began",
 		returned(read), name(knew), read.Result, name(first), name(newer))
 	ops := []*history.Op{knew, read, newer}
 	if isBeginning(older.write) {
-		reason = because("%s although the same client had ended %s before", returned(read), name(knew))
+		reason = because("%s although the same client had completed %s before", returned(read), name(knew))
 	} else {
 		ops = append(ops, older.write, first)
 	}

@@ -52,7 +52,7 @@ func (vs *versions) orderUnread(vertices int32, edges []edge, budget int64) (ope
 		case Violated:
 			return vs.reportComponent(t, vertices, inside[c])
 		case Undecided:
-			open = anomaly{status: Undecided, hasRemedy: true, reason: because("the budget ended in the search for an order of the appends to %v that nobody read; read each key at the end",
+			open = anomaly{status: Undecided, hasRemedy: true, reason: because("the step limit was reached in the search for an order of the appends to %v that nobody read; read each key at the end",
 				keyName(vs.keys[vs.writes[t.rivals[0][0]].key].key))}
 		}
 	}

@@ -77,7 +77,7 @@ func eventOf(v edn.Value) (event, error) {
 		v = v.Parts[0]
 	}
 	if v.Kind != edn.Map {
-		return event{}, fmt.Errorf("an operation is a map, and %s is none", shown(v.String()))
+		return event{}, fmt.Errorf("an operation must be a map, but found %s", shown(v.String()))
 	}
 	names := [...]string{":process", ":type", ":f", ":key", ":value", ":error", ":index", ":time"}
 	var fields [len(names)]edn.Value
@@ -161,10 +161,10 @@ func readLines(text string) (events []event, err error) {
 		start, found := operationIn(line, isLog)
 		switch bare := strings.TrimSpace(line); {
 		case !found && (start > 0 || !isLog) && asMap.MatchString(line[start:]):
-			return nil, inLine(number, errors.New("an operation as a map, in a file of columns: keep one form in a file"))
+			return nil, inLine(number, errors.New("this operation is a map, but the others are in columns: use one format per file"))
 		case bare == "", bare[0] == ';', bare[0] == '#', events == nil && heading.MatchString(bare):
 		case found && nextTest > 0: // it begins with an empty store
-			return nil, inLine(nextTest, errors.New("another test begins here: keep one test in a file, as Jepsen's folder store does"))
+			return nil, inLine(nextTest, errors.New("another test begins here: use one file per test, as in Jepsen's store folder"))
 		case found:
 			e, err := readColumns(strings.TrimSuffix(line, "\n"), start, number)
 			if err != nil {
@@ -178,7 +178,7 @@ func readLines(text string) (events []event, err error) {
 		case isLog && (stray.MatchString(line) || start > 0 && garbled.MatchString(line[start:])):
 			return nil, inLine(number, errors.New("this looks like an operation, but not as jepsen.print or jepsen.util logs it"))
 		case !isLog && (!goesOn || stray.MatchString(line)):
-			return nil, inLine(number, fmt.Errorf("this is no operation (process, type, function, value): %s", shown(bare)))
+			return nil, inLine(number, fmt.Errorf("this is not an operation (process, type, function, value): %s", shown(bare)))
 		case events != nil && testBegins.MatchString(line):
 			nextTest = number
 		case testEnds.MatchString(line):
@@ -188,7 +188,7 @@ func readLines(text string) (events []event, err error) {
 		}
 	}
 	if len(waiting) > 0 && other != "" && isCut(other, prefix) {
-		return nil, inLine(otherNumber, errors.New("the file is cut off in a line that may be an answer"))
+		return nil, inLine(otherNumber, errors.New("the file is truncated in a line that may be a response"))
 	}
 	return events, nil
 }
@@ -229,7 +229,7 @@ func readColumns(line string, start, number int) (e event, err error) {
 		return e, inLine(number, errors.New("more than one operation on a line"))
 	}
 	if rest := r.Rest(); columns[1].Is(":ok") && strings.TrimSpace(rest) != "" && !strings.ContainsAny(rest[:1], " \t;") {
-		return e, inLine(number, fmt.Errorf("the value goes on with %s", shown(rest)))
+		return e, inLine(number, fmt.Errorf("unexpected text after the value: %s", shown(rest)))
 	}
 	if hasStatements(columns[3]) {
 		columns[2] = edn.Value{Kind: edn.Atom, Text: txn}

@@ -44,7 +44,7 @@ func ReadJepsen(r io.Reader) (Import, error) {
 		return Import{}, err
 	}
 	if text.Len() > jepsenBytesMax {
-		return Import{}, errors.New("a history may have 1 GiB")
+		return Import{}, errors.New("a history can be at most 1 GiB")
 	}
 	decoded, warning := charset.Decode(text.String())
 	if warning != "" {
@@ -129,16 +129,16 @@ func (in *importer) admit(e event, asked pending, isOpen bool) (skip bool, err e
 	in.now = max(in.now+1, sim.Time(e.line)*lineTime) // events that share a line keep their order
 	switch {
 	case e.phase == ":invoke" && isOpen: // the answer that is lost may be the wrong one
-		err = fmt.Errorf("process %s asks again, but line %d has no answer; if none came, add one of :type :info", shown(e.process), asked.line)
+		err = fmt.Errorf("process %s invokes another operation, but line %d has no response; if none arrived, add one with :type :info", shown(e.process), asked.line)
 	case e.phase == ":invoke":
 	case e.phase != ":ok" && e.phase != ":fail" && e.phase != ":info":
 		err = fmt.Errorf("%s is not one of :invoke, :ok, :fail and :info", shown(e.phase))
 	case !isOpen && e.phase == ":info" && jepsenVerbs[e.function] == nil && e.function != txn: // a nemesis by another name
 		skip = true
 	case !isOpen:
-		err = fmt.Errorf("process %s is answered, but asked nothing", shown(e.process))
+		err = fmt.Errorf("process %s has a response without an invocation", shown(e.process))
 	case jepsenVerbs[e.function] != jepsenVerbs[asked.function]:
-		err = fmt.Errorf("%s is no answer to the %s of line %d", shown(e.function), asked.function, asked.line)
+		err = fmt.Errorf("%s does not match the %s invoked in line %d", shown(e.function), asked.function, asked.line)
 	}
 	return skip, err
 }
@@ -165,7 +165,7 @@ func (in *importer) end(op *Op, asked pending, e event) {
 func (in *importer) follow(key uint64, e event) error {
 	if index, err := strconv.ParseUint(e.index.Text, 10, 64); err == nil {
 		if index < in.indexes[key] {
-			return fmt.Errorf(":index %d comes after %d, but the order in the file counts: sort the operations by :index", index, in.indexes[key])
+			return fmt.Errorf(":index %d comes after %d, but nines uses the order in the file: sort the operations by :index", index, in.indexes[key])
 		}
 		in.indexes[key] = index
 	}
@@ -178,7 +178,7 @@ const namedProcess = "process "
 func (in *importer) invoke(e event) error {
 	verb := jepsenVerbs[e.function]
 	if verb == nil {
-		return fmt.Errorf("%s is not a function that has a meaning here", shown(e.function))
+		return fmt.Errorf("%s is not a supported function", shown(e.function))
 	}
 	if err := in.takeKey(&e); err != nil {
 		return err
@@ -229,16 +229,16 @@ func (in *importer) complete(op *Op, asked, e event) error {
 	}
 	switch {
 	case !isNothing(e.key) && in.keys.number(e.key) != op.Key:
-		return fmt.Errorf("the answer has another key than line %d", asked.line)
+		return fmt.Errorf("the response has a different key than line %d", asked.line)
 	case op.Verb == ask.Read:
 		return in.result(op, e.value)
 	case op.Verb == ask.Append, isNothing(e.value):
 		return nil
 	case len(asked.value.Parts) > 0 && asked.value.String() != e.value.String(): // a version, say, which needs a model
-		return fmt.Errorf("the answer has another value than line %d", asked.line)
+		return fmt.Errorf("the response has a different value than line %d", asked.line)
 	}
 	if in.replaced == "" && !isNothing(asked.value) && asked.value.String() != e.value.String() {
-		in.replaced = fmt.Sprintf("line %d: %s is taken as the value that was written, not %s of line %d; if it is a version or a status, answer with nil",
+		in.replaced = fmt.Sprintf("line %d: %s is taken as the value that was written, not %s of line %d; if it is a version or a status, record nil in the response",
 			e.line, shown(e.value.String()), shown(asked.value.String()), asked.line)
 	}
 	return in.arguments(op, e) // the answer counts, as for Knossos

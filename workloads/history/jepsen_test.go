@@ -103,12 +103,12 @@ func TestReadJepsenIndependentKeys(t *testing.T) {
 
 func TestReadJepsenErrors(t *testing.T) {
 	tests := []struct{ text, want string }{
-		{`{:process 0, :type :ok, :f :get, :key "7", :value "x"}`, "process 0 is answered, but asked nothing"},
+		{`{:process 0, :type :ok, :f :get, :key "7", :value "x"}`, "process 0 has a response without an invocation"},
 		{`{:process 0, :type :invoke, :f :txn, :value nil}`, "the :value of a transaction is a vector such as [[:r 1 nil] [:append 1 7]]"},
 		{`{:process 0, :type :invoke, :f :cas, :value 3}`, ":cas has the wrong number of values: 3"},
 		{`{:process 0, :type :invoke, :f :cas, :value [1 2 3]}`, ":cas has the wrong number of values: [1 2 3]"},
 		{`{:process 0, :type :invoke, :f :append, :value [1 2 3]}`, ":append has the wrong number of values: [1 2 3]"},
-		{`{:process 0, :type :invoke, :f :add, :value 3}`, ":add is not a function that has a meaning here"},
+		{`{:process 0, :type :invoke, :f :add, :value 3}`, ":add is not a supported function"},
 		{`[{:process 0, :type :invoke, :f :read, :value nil} {:process 0}]`, "the operation has no :type"},
 	}
 	for _, test := range tests {

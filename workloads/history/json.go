@@ -64,7 +64,7 @@ func eachJSON(text string, visit func(v edn.Value, line int) error) error {
 			v, err = fromJSON(d, token, 0)
 		}
 		if err == io.EOF || errors.Is(err, io.ErrUnexpectedEOF) {
-			return inLine(first, errors.New("the JSON does not end; is the file cut off?"))
+			return inLine(first, errors.New("the JSON does not end; is the file truncated?"))
 		} else if err != nil {
 			return inLine(here(), fmt.Errorf("this is not JSON: %w", err))
 		}
@@ -102,7 +102,7 @@ func fromJSON(d jsonTokens, token json.Token, depth int) (edn.Value, error) {
 		}
 		v.Parts = append(v.Parts, part)
 	}
-	return v, fmt.Errorf("more than %d values in each other", jsonDepthMax)
+	return v, fmt.Errorf("values are nested more than %d levels deep", jsonDepthMax)
 }
 
 // keyword returns the keyword that a string of JSON stands for, and other values as they are.

@@ -71,7 +71,7 @@ func (l *listImporter) add(e event) error {
 	}
 	done, err := l.statements(e.value, true)
 	if err == nil && !slices.EqualFunc(done, op.Transaction.Statements, func(a, b ask.Statement) bool { return a.Key == b.Key && a.Value == b.Value }) {
-		err = fmt.Errorf("the answer has other reads or appends than line %d", asked.line)
+		err = fmt.Errorf("the response has different reads or appends than line %d", asked.line)
 	}
 	op.Transaction = &ask.Transaction{Statements: done, Answered: int64(len(done))}
 	return err
@@ -79,7 +79,7 @@ func (l *listImporter) add(e event) error {
 
 func (l *listImporter) begin(e event, at sim.Time) error {
 	if e.function != txn {
-		return fmt.Errorf("%s is no transaction, but other operations of the file are", shown(e.function))
+		return fmt.Errorf("%s is not a transaction, but other operations of the file are", shown(e.function))
 	}
 	statements, err := l.statements(e.value, false)
 	op := l.newOp(e, ask.Transact, at)
@@ -116,7 +116,7 @@ func (l *listImporter) statements(v edn.Value, answered bool) ([]ask.Statement, 
 }
 
 func (l *listImporter) statement(s *ask.Statement, micro edn.Value, answered bool) error {
-	const onlyLists = "; nines judges transactions on lists (list-append), not on registers (rw-register)"
+	const onlyLists = "; nines checks transactions on lists (list-append), not on registers (rw-register)"
 	if micro.Kind != edn.Sequence || len(micro.Parts) < 2 || len(micro.Parts) > 3 {
 		return errors.New("is not [:r key list] or [:append key value]")
 	}

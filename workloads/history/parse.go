@@ -46,7 +46,7 @@ func Parse(text string, own ...*ask.Verb) (History, error) {
 		return nil, err
 	}
 	if plain > 0 && slices.ContainsFunc(h, func(op Op) bool { return op.Verb.Transaction && op.Transaction != nil }) {
-		return nil, fmt.Errorf("line %d has no statements, so it cannot stand among transactions", plain)
+		return nil, fmt.Errorf("line %d has no statements, so it cannot be mixed with transactions", plain)
 	}
 	h.Sort()
 	return h, nil
@@ -227,7 +227,7 @@ func (p *opParser) call(op *Op) {
 		}
 	}
 	if arrow := p.next("->"); arrow != "->" {
-		p.fail("%q stands where -> should", arrow)
+		p.fail("found %q where -> was expected", arrow)
 	}
 }
 
@@ -259,7 +259,7 @@ func (p *opParser) identity(text string) ask.ID {
 func (p *opParser) answer(op *Op) {
 	p.outcome(op, p.next("an outcome"))
 	for len(p.words) > 0 {
-		text := p.next("a remark")
+		text := p.next("an annotation")
 		name, value, _ := strings.Cut(text, "=")
 		switch {
 		case text == "late":
@@ -271,7 +271,7 @@ func (p *opParser) answer(op *Op) {
 		case strings.HasPrefix(text, `"`):
 			op.Reason = p.unquote(text)
 		default:
-			p.fail("%q is not a remark: use late, node=…, cause=… or a quoted reason", text)
+			p.fail("%q is not an annotation: use late, node=…, cause=… or a quoted reason", text)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func fallingTime(events []event) string {
 				latest[key] = moment{time, e.line}
 			}
 		case above[e.process].line > 0 && time < above[e.process].time:
-			return fmt.Sprintf("line %d has an earlier :time than line %d, but the order in the file counts; if the clocks agree, sort the operations by :time",
+			return fmt.Sprintf("line %d has an earlier :time than line %d, but nines uses the order in the file; if the clocks agree, sort the operations by :time",
 				e.line, above[e.process].line)
 		}
 	}

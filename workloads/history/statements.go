@@ -55,7 +55,7 @@ func (p *opParser) transaction(op *Op) {
 	op.Transaction = &ask.Transaction{}
 	p.separate()
 	if text := p.next("{"); text != "{" {
-		p.fail("%q stands where { should: a transaction is written txn {read k1 [7]; append k1 8}", text)
+		p.fail("found %q where { was expected: a transaction is written txn {read k1 [7]; append k1 8}", text)
 	}
 	for p.err == nil && !p.sees("}") {
 		op.Transaction.Statements = append(op.Transaction.Statements, p.statement(op.Arg))

@@ -43,7 +43,7 @@ func TestWrongTransactionsAreErrorsWithTheirPlace(t *testing.T) {
 		{`{add k1 8 amount=x} -> ok`, `"x" is not a whole number`},
 		{`{read x []} -> ok`, `a key is written k`},
 		{`{read k1 [];`, `the line ends`},
-		{`7 -> ok`, `"->" stands where { should`},
+		{`7 -> ok`, `found "->" where { was expected`},
 	} {
 		_, err := Parse("\n0 a/0 1s..2s txn " + c[0])
 		if err == nil || !strings.HasPrefix(err.Error(), "line 2, ") || !strings.Contains(err.Error(), c[1]) {

@@ -118,10 +118,10 @@ func TestParseErrorsArePositioned(t *testing.T) {
 		{`0 a/0 1s..2s reed k3 -> 7`, `column 14: "reed" is not a kind of operation: use read, write, delete, cas, append, read-many, write-many or txn`},
 		{`0 a/0 1s..2s read 3 -> 7`, `column 19: a key is written k and its number, such as k3`},
 		{`0 a/0 1s..2s write k3 -> ok`, `column 23: "->" is not a whole number below 2^64`},
-		{`0 a/0 1s..2s write k3 7 ok`, `column 25: "ok" stands where -> should`},
+		{`0 a/0 1s..2s write k3 7 ok`, `column 25: found "ok" where -> was expected`},
 		{`0 a/0 1s..2s write k3 7 ->`, `column 27: the line ends where an outcome should follow`},
 		{`0 a/0 1s..2s write k3 7 -> 7`, `column 28: "7" is not an outcome of a write: use ok, fail or unknown`},
-		{`0 a/0 1s..2s write k3 7 -> ok soon`, `column 31: "soon" is not a remark: use late, node=…, cause=… or a quoted reason`},
+		{`0 a/0 1s..2s write k3 7 -> ok soon`, `column 31: "soon" is not an annotation: use late, node=…, cause=… or a quoted reason`},
 		{`0 a/0 1s..2s write k3 7 -> ok node=-2`, `column 31: "-2" is not a whole number below 2^63`},
 		{`0 a/0 1s..2s write k3 7 -> ok cause=268435456:0`, `column 31: "268435456" is not a whole number below 2^28`},
 	}

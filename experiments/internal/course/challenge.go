@@ -37,12 +37,12 @@ type writtenChallenge struct{ task, goal, may, machines, variant, trials, replic
 func (w *writtenChallenge) Params() []param.Param {
 	return []param.Param{
 		{Name: "task", Value: param.Node(&w.task, "text"), Needed: true, Doc: "what students are asked to do"},
-		{Name: "goal", Value: param.Node(&w.goal, "list or map"), Needed: true, Doc: "expectations that must all be met, written as under expect: a list, or one list for each trial"},
-		{Name: "may", Value: param.Node(&w.may, "list or map"), Needed: true, Doc: "the dotted paths that students may change, with all that is below them. In a map, each path has the word any, a list of the allowed values, " +
-			"or bounds such as {from: 100ms, to: 2s}. A path with a list or with bounds must keep a value"},
-		{Name: "machines", Value: param.Node(&w.machines, "whole number").As(param.FormNumber), Doc: "how many machines all systems together may have, without load balancers; default: any number"},
-		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant that is judged; default: the scenario without the changes of any variant"},
-		{Name: "trials", Value: param.Node(&w.trials, "map"), Doc: "situations in each of which a solution is judged, written as variants are: {a-fails: {faults.cut.crash: a}, b-fails: {}}; default: one, without changes"},
+		{Name: "goal", Value: param.Node(&w.goal, "list or map"), Needed: true, Doc: "expectations that must all be met, written as under `expect`: either one list, or one list for each trial"},
+		{Name: "may", Value: param.Node(&w.may, "list or map"), Needed: true, Doc: "the dotted paths that students may change, including all keys below them. In a map, the value of each path is `any`, a list of the allowed values, " +
+			"or bounds such as {from: 100ms, to: 2s}. Students cannot remove a key that has a list or bounds"},
+		{Name: "machines", Value: param.Node(&w.machines, "whole number").As(param.FormNumber), Doc: "maximum number of machines in all systems together, not counting load balancers; default: any number"},
+		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant that is graded; default: the scenario without the changes of any variant"},
+		{Name: "trials", Value: param.Node(&w.trials, "map"), Doc: "test cases that a solution must all pass, written like variants: {a-fails: {faults.cut.crash: a}, b-fails: {}}; default: one trial, without changes"},
 		{Name: "replications", Value: param.Node(&w.replications, "whole number").As(param.FormNumber), Doc: "how many runs each trial has; default: as in the study"},
 	}
 }
@@ -107,7 +107,7 @@ func (c *Challenge) readVariant(r *document.Reader, variants *document.Node) {
 	}
 	for _, path := range leaves("", changes) {
 		if i := slices.IndexFunc(c.May, func(may string) bool { return Below(may, path) }); i >= 0 {
-			r.Report(n, "the variant "+c.Variant+" sets "+path+", so it does not help to change "+c.May[i], "judge a variant that leaves it alone, or name none")
+			r.Report(n, "variant \""+c.Variant+"\" overrides "+path+", so it does not help to change "+c.May[i], "grade a variant that does not set this key, or omit `variant`")
 		}
 	}
 }

@@ -37,11 +37,11 @@ type writtenFollow struct{ load, verb, key, outcome, then *document.Node }
 // Params returns the keys of follow.
 func (w *writtenFollow) Params() []param.Param {
 	return []param.Param{
-		{Name: "load", Value: param.Node(&w.load, "name"), Needed: true, Doc: "the load that sends the request"},
+		{Name: "load", Value: param.Node(&w.load, "name"), Needed: true, Doc: "the workload that sends the request"},
 		{Name: "verb", Value: param.Node(&w.verb, "name"), Doc: "the operation, such as read or write; default: any"},
 		{Name: "key", Value: param.Node(&w.key, "whole number").As(param.FormNumber), Doc: "the key of the request; default: any"},
-		{Name: "outcome", Value: param.Node(&w.outcome, "name"), Doc: "how it ends: ok, failed or stale; default: any"},
-		{Name: "then", Value: param.Node(&w.then, "duration"), Doc: "how long the lab goes on after the answer, for example to show asynchronous replication; default: 0s"},
+		{Name: "outcome", Value: param.Node(&w.outcome, "name"), Doc: "the outcome of the request: `ok`, `failed` or `stale`; default: any"},
+		{Name: "then", Value: param.Node(&w.then, "duration"), Doc: "how long the lab keeps playing after the response, for example to show asynchronous replication; default: 0s"},
 	}
 }
 

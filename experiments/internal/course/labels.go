@@ -20,9 +20,9 @@ type writtenLabels struct{ variants, load, faults *document.Node }
 // Params returns the keys of the labels.
 func (w *writtenLabels) Params() []param.Param {
 	return []param.Param{
-		{Name: "variants", Value: param.Node(&w.variants, "map"), Doc: "a heading for each variant: {abd: Majority quorum}. The lab goes back to the name when a student changes a setting in which the variants differ"},
-		{Name: "load", Value: param.Node(&w.load, "map"), Doc: "who the clients of each load are, in lower case: {left: users at A}"},
-		{Name: "faults", Value: param.Node(&w.faults, "map"), Doc: "what each fault or surge is, in lower case: {cut: partition}"},
+		{Name: "variants", Value: param.Node(&w.variants, "map"), Doc: "a heading for each variant: {abd: Majority quorum}. The lab shows the variant's name instead once a student changes a setting in which the variants differ"},
+		{Name: "load", Value: param.Node(&w.load, "map"), Doc: "a label for the clients of each workload, in lower case: {left: users at A}"},
+		{Name: "faults", Value: param.Node(&w.faults, "map"), Doc: "a label for each fault or surge, in lower case: {cut: partition}"},
 	}
 }
 

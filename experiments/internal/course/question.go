@@ -43,11 +43,11 @@ type writtenQuestion struct{ ask, choices, answer, because, variants *document.N
 // Params returns the keys of a question.
 func (w *writtenQuestion) Params() []param.Param {
 	return []param.Param{
-		{Name: "ask", Value: param.Node(&w.ask, "text"), Needed: true, Doc: "the question; students see only the title beside it"},
+		{Name: "ask", Value: param.Node(&w.ask, "text"), Needed: true, Doc: "the question; students see it with only the scenario's title"},
 		{Name: "choices", Value: param.Node(&w.choices, "list"), Needed: true, Doc: "from 2 to 9 answers to choose from"},
 		{Name: "answer", Value: param.Node(&w.answer, "whole number").As(param.FormNumber), Needed: true, Doc: "which choice is right, counted from 1"},
-		{Name: "because", Value: param.Node(&w.because, "text"), Doc: "why it is right"},
-		{Name: "variants", Value: param.Node(&w.variants, "list or map"), Doc: "the variants that the lab shows first. A map says in a few words what each one is: {abd: asks a majority}; default: the first two that the conclusion quotes"},
+		{Name: "because", Value: param.Node(&w.because, "text"), Doc: "the explanation of the right answer"},
+		{Name: "variants", Value: param.Node(&w.variants, "list or map"), Doc: "the variants that the lab shows first. A map says in a few words what each one is: {abd: waits for a majority}; default: the first two that the conclusion quotes"},
 	}
 }
 
@@ -64,7 +64,7 @@ func ReadQuestion(r *document.Reader, tree *document.Node) *Question {
 	for _, item := range r.List(w.choices) {
 		choice := sentence(r, item)
 		if choice != "" && slices.Contains(q.Choices, choice) {
-			r.Errorf(item, "this choice is there twice")
+			r.Errorf(item, "this choice is listed twice")
 		}
 		q.Choices = append(q.Choices, choice)
 	}

@@ -105,7 +105,7 @@ func checkPath(r *document.Reader, path, tree *document.Node) {
 	what, named := map[string]string{"systems": "system", "load": "load", "faults": "fault"}[steps[0]]
 	switch known := Keys(tree.Get(steps[0])); {
 	case slices.Contains(steps, ""):
-		r.Errorf(path, "an empty step in the path %.64q", path.Text)
+		r.Errorf(path, "there is an empty key in the path %.64q", path.Text)
 	case !slices.Contains(Changeable, steps[0]):
 		r.Errorf(path, "students cannot change %.64q: a path begins with %s", steps[0], words.List(Changeable, "or"))
 	case named && len(steps) > 2 && !slices.Contains(known, steps[1]):
@@ -131,7 +131,7 @@ func (rule *Rule) readLimits(r *document.Reader, n *document.Node) {
 		bounds, before := r.Map(n), r.Reports()
 		rule.From, rule.To = bound(r, bounds.Get("from")), bound(r, bounds.Get("to"))
 		if bounds.Done(); r.Reports() == before && rule.From != "" && rule.To != "" && !ordered(rule.From, rule.To) {
-			r.Errorf(n, "nothing lies from %s to %s", rule.From, rule.To)
+			r.Errorf(n, "the range from %s to %s is empty", rule.From, rule.To)
 		}
 	default:
 		r.Errorf(n, "expected any, a list of values, or bounds such as {from: 100ms, to: 2s}")
@@ -141,7 +141,7 @@ func (rule *Rule) readLimits(r *document.Reader, n *document.Node) {
 func bound(r *document.Reader, n *document.Node) string {
 	text := r.String(n)
 	if _, ok := quantityOf(text); !ok && n != nil && n.Kind == document.Text {
-		r.Errorf(n, "%.64q is no bound: write a number, a share, a time, a rate or a size", text)
+		r.Errorf(n, "%.64q is not a valid bound: write a number, a percentage, a duration, a rate or a size", text)
 	}
 	return text
 }

@@ -16,7 +16,7 @@ type Moment struct {
 	Shift   time.Duration // from then
 	Variant string        // in whose run it happens; empty: the first on screen that has it
 	Open    string        // the system whose machines are shown; empty: what the lab shows first
-	Point   []string      // names of what is pointed at; none: the machines that it happens to
+	Point   []string      // names of what is pointed at; none: the machines affected by the fault or event
 	Follow  *Follow       // the request that is shown alone; nil: none
 	Say     string
 }
@@ -37,16 +37,16 @@ type writtenMoment struct{ at, after, before, variant, open, point, follow, say 
 // Params returns the keys of a moment.
 func (w *writtenMoment) Params() []param.Param {
 	return []param.Param{
-		{Name: "at", Value: param.Node(&w.at, "text"), Needed: true, Doc: "start, end, or the name of a fault or an event, such as cut or elected; \"end of cut\" is when that is over. " +
-			"It is the first one from that of the moment before on"},
-		{Name: "after", Value: param.Node(&w.after, "duration"), Doc: "how much later the lab pauses; default: 0s"},
-		{Name: "before", Value: param.Node(&w.before, "duration"), Doc: "how much earlier the lab pauses; default: 0s"},
-		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant in whose run it happens, and at which the lab points; default: the first on screen in which it happens, and the lab points at all"},
+		{Name: "at", Value: param.Node(&w.at, "text"), Needed: true, Doc: "when the lab pauses: `start`, `end`, or the name of a fault or an event, such as `elected`. `end of NAME` is when that fault or event ends. " +
+			"The lab uses the first occurrence that is not earlier than the one used by the previous moment of the tour"},
+		{Name: "after", Value: param.Node(&w.after, "duration"), Doc: "pause this long after the time given by `at`; default: 0s"},
+		{Name: "before", Value: param.Node(&w.before, "duration"), Doc: "pause this long before the time given by `at`; default: 0s"},
+		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant whose run is searched for `at`, and which is highlighted; default: the first variant on screen in which `at` occurs, with all variants highlighted"},
 		{Name: "open", Value: param.Node(&w.open, "name"), Doc: "the system whose machines are shown, if there are several; default: the call graph"},
-		{Name: "point", Value: param.Node(&w.point, "text or list"), Doc: "what stays bright while the rest is dimmed: machines, sites, loads and systems by their names, the English title of a panel such as log, " +
-			"one curve by its measure, curves, messages, totals (the line below a picture), or year (what the scenario's one recurring fault costs in a year); default: the machines that it happens to"},
-		{Name: "follow", Value: param.Node(&w.follow, "map"), Doc: "one request whose messages are shown alone and slowly, from its client to its answer; see follow"},
-		{Name: "say", Value: param.Node(&w.say, "text"), Needed: true, Doc: "what there is to see, in a sentence or two"},
+		{Name: "point", Value: param.Node(&w.point, "text or list"), Doc: "what to highlight while the rest is dimmed: the name of a machine, site, workload or system, the English title of a panel such as `log`, " +
+			"the measure of one curve, `curves`, `messages`, `totals` (the line below a picture), or `year` (what the scenario's one recurring fault costs in a year); default: the machines affected by the fault or event"},
+		{Name: "follow", Value: param.Node(&w.follow, "map"), Doc: "a single request whose messages are played in slow motion, until its client has the response; see follow"},
+		{Name: "say", Value: param.Node(&w.say, "text"), Needed: true, Doc: "the caption that explains this moment, in a sentence or two"},
 	}
 }
 

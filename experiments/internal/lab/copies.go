@@ -148,9 +148,9 @@ func (c copies) cell(n *nodes.Node, m glance.Machine) view.Cell {
 	case !known(n, m):
 		return view.Cell{Look: view.Tentative, Text: "?", Says: "its machine is down"}
 	case c.stale(m):
-		return view.Cell{Look: view.Bad, Says: "stale copy"}
+		return view.Cell{Look: view.Bad, Says: "stale replica"}
 	case c.rivalled(m):
-		return view.Cell{Look: view.Striped, Text: "≠", Says: "differs from another copy"}
+		return view.Cell{Look: view.Striped, Text: "≠", Says: "differs from another replica"}
 	case m.Value == "":
 		return view.Cell{Look: view.Tentative, Says: "no value yet"}
 	}

@@ -18,7 +18,7 @@ func readFile(raw []byte) (openedFile, error) {
 	text, guess := charset.Decode(string(raw))
 	file := openedFile{Text: text}
 	if strings.Contains(file.Text, "\x00") {
-		return openedFile{}, errors.New("this is no plain text: save the scenario as a .yaml file")
+		return openedFile{}, errors.New("this is not plain text: save the scenario as a .yaml file")
 	}
 	if guess != "" {
 		file.Warning = new(Translated(guess))

@@ -39,9 +39,9 @@ type Harm struct {
 }
 
 var (
-	errNoSchedule = errors.New("the lab can add up a year only for one system, constant open loads, and one fault that recurs on a fixed target: use nines year")
-	errTooShort   = errors.New("each user asks too rarely for so short a run, so the lab cannot add up a year: lengthen the run, or use nines year")
-	errUnsteady   = errors.New("the harm of this fault is not steady, or outlasts it, so the lab cannot add up a year: use nines sweep --year")
+	errNoSchedule = errors.New("the lab can extrapolate to a year only with one system, constant open workloads, and one fault that recurs on a fixed target: use nines year")
+	errTooShort   = errors.New("each user sends too few requests in this short run, so the lab cannot extrapolate to a year: lengthen the run, or use nines year")
+	errUnsteady   = errors.New("the impact of this fault varies over time or outlasts the fault, so the lab cannot extrapolate to a year: use nines sweep --year")
 )
 
 // A trial is a run with one episode of the fault. It has steps of equal length, in these phases.

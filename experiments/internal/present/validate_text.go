@@ -24,7 +24,7 @@ func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants
 	if pagePath != "" {
 		p.Line("report   %s", pagePath)
 	}
-	p.Line("again    %s", again)
+	p.Line("rerun    %s", again)
 }
 
 // RowsSoFar prints the rows of an interrupted validation, without a summary. rows must not be

@@ -1,7 +1,7 @@
 # What nines review may try on a store with quorums; see docs/extending/kinds.md.
 
 - id: copies
-  title: Keep 3 copies of the data of ${system}
+  title: Keep 3 replicas of the data of ${system}
   against: [machine, zone, loss]
   when: machines > 2 and key(copies) < 3
   cases:

@@ -199,7 +199,7 @@ func TestWrongArrays(t *testing.T) {
 	for text, want := range map[string]string{
 		`level: "6", disks: 3`:                       "RAID-6 of 3 disks: this level needs from 4 to 255",
 		`level: "5", checks: 2`:                      "applies only to level: rs",
-		`level: rs, checks: 8`:                       "8 checks on 8 disks",
+		`level: rs, checks: 8`:                       "8 parity chunks on 8 disks",
 		`level: "5", copies: 3`:                      "applies only to level 10",
 		`disk: hdd, rebuild: 200MB/s`:                "faster than the disks (150 MB/s)",
 		`rebuild: 0MB/s`:                             "must be above 0",

@@ -177,7 +177,7 @@
   keys: {deploy: {budget: {max-unavailable: 1}}}
 
 - id: bypass-cache
-  title: Let ${system} ask ${behind-cache} when ${name} fails
+  title: Let ${system} fall back to ${behind-cache} when ${name} fails
   against: [callee]
   each: calls
   when: behind-cache != unset and key(fallback) != behind-cache
@@ -201,7 +201,7 @@
 
 # Unlike a time-out, these limits leave a slow call alone.
 - id: tcp-timeouts
-  title: Set TCP time-outs and keep-alive on the connections of ${system} to ${name}
+  title: Set TCP timeouts and keepalive on the connections of ${system} to ${name}
   against: [callee]
   each: calls
   when: passes-deadline = false and key(timeout) = unset and key(tcp) = unset and fault != pause and fault != slow

@@ -1,7 +1,7 @@
 # What nines review may try on a sharded store; see docs/extending/kinds.md.
 
 - id: replicas
-  title: Keep 3 copies of the data of ${system}
+  title: Keep 3 replicas of the data of ${system}
   against: [machine, zone]
   when: key(replicas) < 3
   keys: {replicas: 3}

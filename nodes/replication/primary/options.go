@@ -173,7 +173,7 @@ func (o Options) Validate() error {
 		}
 	}
 	if o.Plan != nil && o.Plan.Timeout <= 0 {
-		return fmt.Errorf("a switchover with a time-out of %v", o.Plan.Timeout)
+		return fmt.Errorf("invalid switchover timeout: %v", o.Plan.Timeout)
 	}
 	if o.Deduplicate < 0 {
 		return fmt.Errorf("a memory of %d operations", o.Deduplicate)

@@ -48,7 +48,7 @@ func (o Concurrency) orDefault() Concurrency {
 func (o Concurrency) Validate() error {
 	switch o = o.orDefault(); {
 	case o.Least < 0 || o.Timeout < 0 || o.Window < 0:
-		return fmt.Errorf("a least limit of %d, a time-out of %v and a window of %v: none may be negative", o.Least, o.Timeout, o.Window)
+		return fmt.Errorf("a minimum limit of %d, a timeout of %v and a window of %v: none may be negative", o.Least, o.Timeout, o.Window)
 	case o.Least > o.Most:
 		return fmt.Errorf("the limit cannot be at least %d and at most %d", o.Least, o.Most)
 	case o.Initial < o.Least || o.Initial > o.Most:

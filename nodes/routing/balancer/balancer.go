@@ -77,7 +77,7 @@ const timeoutDefault = time.Minute // nginx's proxy_read_timeout
 func (o Options) Validate() error {
 	switch {
 	case len(o.Targets) == 0:
-		return fmt.Errorf("a balancer without targets has nobody to ask")
+		return fmt.Errorf("a balancer needs at least one target")
 	case o.Timeout < 0:
 		return fmt.Errorf("a timeout of %v must not be negative", o.Timeout)
 	case o.Panic < 0 || o.Panic > 100:

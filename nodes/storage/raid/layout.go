@@ -66,7 +66,7 @@ func (l Layout) Validate() error {
 	case l.Level == Level10 && (l.Copies < 2 || l.Copies > l.Disks):
 		return fmt.Errorf("%d copies on %d disks: must be from 2 to the number of disks", l.Copies, l.Disks)
 	case l.Level == ReedSolomon && (l.Checks < 1 || l.Checks >= l.Disks):
-		return fmt.Errorf("%d checks on %d disks: must be at least 1 and less than the number of disks", l.Checks, l.Disks)
+		return fmt.Errorf("%d parity chunks on %d disks: must be at least 1 and less than the number of disks", l.Checks, l.Disks)
 	case l.Sector < 1 || l.Chunk < l.Sector || l.Chunk%l.Sector != 0 || l.Rows < 1:
 		return fmt.Errorf("%d rows of chunks of %d bytes in sectors of %d", l.Rows, l.Chunk, l.Sector)
 	}

@@ -30,7 +30,7 @@ var readings = [][2]string{
 	{`#a.Op{:at #inst "2020-01-01", [1] {}}`, `#a.Op {:at #inst "2020-01-01", [1] {}}`},
 	{`#:db{:node 1 :x/y 2 :_/z 3 4 5}`, `{4 5, :db/node 1, :x/y 2, :z 3}`},
 	{`[#"\d\"]" #'a/b #<Error: a b>]`, `[#"\d\"]" #'a/b #<Error: a b>]`},
-	{"\n {:a [1]", "line 2, column 2: this { does not end with }; is the file cut off?"},
+	{"\n {:a [1]", "line 2, column 2: this { does not end with }; is the file truncated?"},
 	{`[é 2}`, "line 1, column 5: unexpected }"},
 	{`{:a}`, "line 1, column 1: this map has a key without a value"},
 	{`["a\"]`, "line 1, column 2: the quotes do not close"},
@@ -40,8 +40,8 @@ var readings = [][2]string{
 	{`# note`, "line 1, column 1: # begins no value here; a comment begins with ;"},
 	{`#:a[]`, "line 1, column 1: a namespace and a map must follow #:"},
 	{"#<a\n>", "line 1, column 1: this #< does not end with >"},
-	{strings.Repeat("[", 300), "line 1, column 201: more than 200 values in each other"},
-	{strings.Repeat("#_", 300), "line 1, column 401: more than 200 values in each other"},
+	{strings.Repeat("[", 300), "line 1, column 201: values are nested more than 200 levels deep"},
+	{strings.Repeat("#_", 300), "line 1, column 401: values are nested more than 200 levels deep"},
 }
 
 func reading(text string) (string, bool) {

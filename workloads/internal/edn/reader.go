@@ -105,7 +105,7 @@ func (r *Reader) more() bool {
 
 func (r *Reader) value() Value {
 	if r.depth++; r.depth > depthMax {
-		r.fail(r.at, fmt.Sprintf("more than %d values in each other", depthMax))
+		r.fail(r.at, fmt.Sprintf("values are nested more than %d levels deep", depthMax))
 	}
 	defer func() { r.depth-- }()
 	if !r.more() {
@@ -148,7 +148,7 @@ func (r *Reader) inside(element func()) {
 			return
 		}
 	}
-	r.fail(start, fmt.Sprintf("this %c does not end with %s; is the file cut off?", r.text[start], closing))
+	r.fail(start, fmt.Sprintf("this %c does not end with %s; is the file truncated?", r.text[start], closing))
 }
 
 func (r *Reader) collection(kind Kind) Value {

@@ -168,7 +168,7 @@ func warnings(trials []*trial, done int64, named bool) []string {
 			if n := misses(all); n > 0 {
 				missed = append(missed, fmt.Sprintf("%s is not met with %d of %d other seeds", goal.Name(), n, len(all)))
 			} else if len(all) >= seedsLeast && len(all) < seedsMost && isNear(all) {
-				near = append(near, fmt.Sprintf("%s is met with %d other seeds, but too narrowly to be sure of the next one", goal.Name(), len(all)))
+				near = append(near, fmt.Sprintf("%s is met with %d other seeds, but by so small a margin that another seed may fail", goal.Name(), len(all)))
 			}
 		}
 	}

@@ -51,7 +51,7 @@ func TestWarningsOfDoubt(t *testing.T) {
 		want  string
 	}{
 		{"yield(users) >= 80%", seedsLeast, ""},
-		{"yield(users) >= 86.5%", seedsLeast, "too narrowly"},
+		{"yield(users) >= 86.5%", seedsLeast, "so small a margin"},
 		{"yield(users) >= 89%", seedsLeast, "is not met with"},
 		{"yield(users) >= 80%", 5, "only 5 of 19"},
 	} {

@@ -79,7 +79,7 @@ func siteNames(tree *document.Node) []string {
 func forbidden(c change) string {
 	switch {
 	case c.reordered:
-		return c.Path + " may not be put in another order"
+		return c.Path + " may not be reordered"
 	case strings.HasPrefix(c.Path, "study.variants.") && c.Before == nil:
 		return c.Path + " may not be added: write your values outside of study"
 	case c.Before == nil:

@@ -39,7 +39,7 @@ func read(file *experiments.File, name string, raw []byte, reg *experiments.Regi
 		return nil, err
 	}
 	if doc.Root.Get("systems") == nil {
-		return nil, errors.New("this is no scenario: it has no systems")
+		return nil, errors.New("this is not a scenario: it has no systems")
 	}
 	student, _, err := decode.Respell(doc.Root, reg)
 	if err != nil {
@@ -163,7 +163,7 @@ func (h *handIn) kept(path string) bool {
 func (h *handIn) breaks(rule course.Rule) string {
 	value := course.At(h.student, rule.Path)
 	if above := h.hiding(rule); above != "" {
-		return fmt.Sprintf("%swrite %s as a map without like, so that %s can be checked", where(course.At(h.student, above)), above, rule.Path)
+		return fmt.Sprintf("%swrite %s as a map without `like`, so that %s can be checked", where(course.At(h.student, above)), above, rule.Path)
 	}
 	switch {
 	case rule.Admits(value) || h.kept(rule.Path):

@@ -109,8 +109,8 @@ func TestOtherChangesAreRefused(t *testing.T) {
 		{"pay: {kind: service,", "pay: {like: db, kind: service,", "systems.pay.like may not be added"},
 		{"load:", "  more: {kind: service}\nload:", "systems.more may not be added"},
 		{"{a: 0, b: 0}", "{a: 0, b: 0, c: 0}", "sites.c may not be added"},
-		{"{a: 0, b: 0}", "{b: 0, a: 0}", "sites may not be put in another order"},
-		{"db: {timeout: 100ms}, pay: {}", "pay: {}, db: {timeout: 100ms}", "calls may not be put in another order"},
+		{"{a: 0, b: 0}", "{b: 0, a: 0}", "sites may not be reordered"},
+		{"db: {timeout: 100ms}, pay: {}", "pay: {}, db: {timeout: 100ms}", "calls may not be reordered"},
 		{"plain: {}", "plain: {faults.down.for: 0s}", `study.variants.plain."faults.down.for" may not be added: write your values outside of study`},
 		{"study: {", "study: {replications: 1, ", "study.replications may not be changed"},
 		{">= 99%", ">= 9%", "challenge.goal may not be changed"},
@@ -133,7 +133,7 @@ func TestWhatCannotBeRunIsInvalid(t *testing.T) {
 	f := teachers(t, shop, registry)
 	for _, c := range [][2]string{
 		{"", "the file is empty"},
-		{"[1, 2]", "no scenario"},
+		{"[1, 2]", "not a scenario"},
 		{"\x00\x1b[2J\xff", ""},
 		{strings.Repeat("# more\n", 600_000), "4 MiB"},
 		{edited(t, "machines: {b: 1}", "machines: {z: 1}"), "line 5: "},

@@ -131,7 +131,7 @@ func (e *entry) file(name string) File {
 	case archive:
 		return File{Name: name, Err: errors.New("only zip files are opened: unpack this archive")}
 	case binary:
-		return File{Name: name, Err: errors.New("this is no plain text: save the scenario as a .yaml file")}
+		return File{Name: name, Err: errors.New("this is not plain text: save the scenario as a .yaml file")}
 	}
 	raw := e.read(document.BytesMax + 1)
 	return File{Name: name, Raw: raw, Err: e.err}

@@ -73,7 +73,7 @@ func (w *walk) visit(name string, e *entry, ofStudent bool) {
 	if err != nil {
 		w.add(File{Name: name, Err: unreadable(err)})
 	} else if len(w.names) == before {
-		w.add(File{Name: name, Err: errors.New("there is nothing to judge in it")})
+		w.add(File{Name: name, Err: errors.New("it contains nothing to grade")})
 	}
 }
 

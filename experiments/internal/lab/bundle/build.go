@@ -65,9 +65,9 @@ func (b *Build) keep() {
 	switch err := b.cache.store(b.entry, b.Programs); {
 	case !b.Complete(): // it is said once, at the end
 	case err != nil:
-		b.cache.Say("the WebAssembly could not be kept, so the next start builds it again: %v", err)
+		b.cache.Say("the WebAssembly could not be cached, so the next start builds it again: %v", err)
 	default:
-		b.cache.Say("kept the WebAssembly in %s for the next start", b.cache.Dir)
+		b.cache.Say("cached the WebAssembly in %s for the next start", b.cache.Dir)
 	}
 }
 

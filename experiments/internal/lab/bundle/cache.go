@@ -82,7 +82,7 @@ func (c Cache) load(name string) (Programs, error) {
 
 func (c Cache) store(name string, p Programs) error {
 	if c.Dir == "" {
-		return errors.New("the system names no folder for caches")
+		return errors.New("the operating system has no user cache folder")
 	}
 	var entry bytes.Buffer
 	archive := zip.NewWriter(&entry)

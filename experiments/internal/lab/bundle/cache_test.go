@@ -49,7 +49,7 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, root: t.TempDir(), temp: t.TempDir()}
 	b.Cache = Cache{filepath.Join(t.TempDir(), "lab"), func(format string, _ ...any) {
-		if strings.Contains(format, "could not be kept") {
+		if strings.Contains(format, "could not be cached") {
 			b.lost.Add(1)
 		}
 	}}

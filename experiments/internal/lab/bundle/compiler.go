@@ -68,7 +68,7 @@ func (c *compiler) prepare(ctx context.Context, source fs.FS) error {
 	}
 	root, cache, _ := strings.Cut(strings.TrimSuffix(places, "\n"), "\n")
 	if c.loader, err = os.ReadFile(filepath.Join(root, "lib", "wasm", loaderName)); err != nil {
-		return fmt.Errorf("this Go lacks its loader for WebAssembly: %w", err)
+		return fmt.Errorf("this Go installation lacks the WebAssembly loader: %w", err)
 	}
 	if !isWritable(cache) { // Go does not build without one
 		c.env = append(c.env, "GOCACHE="+filepath.Join(c.work, "cache"))

@@ -29,7 +29,7 @@ func (f Files) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	data, found := f[name]
 	switch {
 	case !isLoopback(r.Host):
-		http.Error(w, "The lab answers only as 127.0.0.1 or localhost. To publish it, use nines lab -o DIR.", http.StatusForbidden)
+		http.Error(w, "The lab only accepts requests for 127.0.0.1 or localhost. To publish it, use nines lab -o DIR.", http.StatusForbidden)
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		header.Set("Allow", "GET, HEAD")
 		http.Error(w, "The lab only serves files.", http.StatusMethodNotAllowed)

@@ -62,7 +62,7 @@ func TestCutWriteReadAndTakeAlong(t *testing.T) {
 	old := ask[string](b, `text("`+one+`.site:not(.wide) .value").split("\n")[0]`)
 	b.waitFor(one+".latest", "→ "+old+" ✗ stale")
 	b.waitFor(oneRecord+"[role=status] .violation", "→ "+old)
-	b.waitFor(one, "The copies of key 42 differ")
+	b.waitFor(one, "The replicas of key 42 differ")
 	if got := ask[string](b, `text("`+abdRecord+`.by-hand li:last-child") + text("`+abdRecord+`.violation")`); !strings.Contains(got, "→ refused") || strings.Contains(got, "Violated") {
 		t.Errorf("abd says %q", got)
 	}

@@ -107,7 +107,7 @@ func Apply(source Source, a Action, reg *experiments.Registry) (Edit, error) {
 
 func (c *change) make() (Edit, error) {
 	if c.section, c.name, _ = strings.Cut(c.Action.Part, "."); c.Action.Part != "" && (c.part() == nil || c.section != "load" && c.section != "systems") {
-		return Edit{}, fmt.Errorf("the design has no part %s", c.name)
+		return Edit{}, fmt.Errorf("the design has no part %q", c.name)
 	}
 	var err error
 	switch {

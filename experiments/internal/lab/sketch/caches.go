@@ -14,7 +14,7 @@ const (
 	cacheTimeout = "200ms"
 )
 
-var errNoStore = errors.New("a cache stands in front of a store: choose a database that a service calls, and then add the cache")
+var errNoStore = errors.New("a cache needs a store behind it: choose a database that a service calls, and then add the cache")
 
 func (f *file) isCache(system *document.Node) bool {
 	kind, _ := f.kindOf(system)
@@ -34,9 +34,9 @@ func (c *change) turnIntoCache() {
 	cache := document.NewMap(entry("kind", cacheKind))
 	cache = yamledit.With(cache, []string{"machines"}, c.part().Get("replicas"))
 	cache = yamledit.With(cache, []string{"on"}, c.part().Get("on"))
-	c.note("%s is a cache now: its machines share the keys, and a crash empties them.", c.name)
+	c.note("%q is now a cache: its keys are divided among its machines, and a machine that crashes loses its keys.", c.name)
 	if c.part().Get("settings") != nil {
-		c.note("Its settings as a store are gone.")
+		c.note("Its store settings were removed.")
 	}
 	c.put(cache, "systems", c.name)
 }
@@ -65,9 +65,9 @@ func (c *change) interpose(caller, cache, store string) {
 	all := callsTo(c.system(caller), store)
 	c.put(all[0].Get("query"), "systems", cache, "calls", store, "query")
 	c.put(withPolicy(renaming{store: cache}.part(c.system(caller)), cache, "query", nil), "systems", caller)
-	c.note("%s calls %s, which calls %s.", caller, cache, store)
+	c.note("%q calls %q, which calls %q.", caller, cache, store)
 	if slices.ContainsFunc(all, func(call *document.Node) bool { return !yamledit.Equal(call.Get("query"), all[0].Get("query")) }) {
-		c.note("All its queries take the time of the first one now.")
+		c.note("All its queries now have the query time of the first one.")
 	}
 	c.addFallback(caller, cache, store)
 }
@@ -84,7 +84,7 @@ func (c *change) addFallback(caller, cache, store string) {
 		c.putPolicy(caller, cache, "timeout", document.NewText(cacheTimeout))
 	}
 	c.putPolicy(caller, cache, "fallback", document.NewText(store))
-	c.note("If %s fails, %s asks %s itself.", cache, caller, store)
+	c.note("If %q fails, %q calls %q directly.", cache, caller, store)
 }
 
 // dropFallbacks is the reverse of addFallback, for all callers of a cache that loses its store.
@@ -106,7 +106,7 @@ func (c *change) bypass(cache, store string) {
 	for _, e := range yamledit.Entries(c.design.Get("systems")) {
 		if callsTo(e.Value, cache) != nil && callsTo(e.Value, store) == nil {
 			c.put(withPolicy(renaming{cache: store}.part(e.Value), store, "query", query), "systems", e.Key.Text)
-			c.note("%s calls %s.", e.Key.Text, store)
+			c.note("%q calls %q.", e.Key.Text, store)
 		}
 	}
 }

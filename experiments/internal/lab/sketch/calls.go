@@ -69,9 +69,9 @@ func (c *change) setAside(caller string) {
 // noteCall says what a new call asks for, if that is not what its caller was asked for.
 func (c *change) noteCall(caller, callee string, call *document.Node) {
 	if verb := text(call.Get("do")); verb != "" {
-		c.note("%s calls %s, and asks for %s each time.", caller, callee, verb)
+		c.note("%q calls %q, always with the operation %s.", caller, callee, verb)
 	} else {
-		c.note("%s calls %s.", caller, callee)
+		c.note("%q calls %q.", caller, callee)
 	}
 }
 
@@ -192,8 +192,8 @@ func withoutCalls(part *document.Node, callee string) *document.Node {
 
 // aim lets a load ask another system, which has other endpoints.
 func (c *change) aim(load, system string) {
-	if c.note("The load %s calls %s.", load, system); yamledit.At(c.design, "load", load, "asks") != nil {
-		c.note("Its mix of requests is gone.")
+	if c.note("Workload %q calls %q.", load, system); yamledit.At(c.design, "load", load, "asks") != nil {
+		c.note("Its request mix was removed.")
 	}
 	c.put(document.NewText(system), "load", load, "calls")
 	c.put(nil, "load", load, "asks")
@@ -203,9 +203,9 @@ func (c *change) connect() error {
 	system := c.part()
 	switch kind, _ := c.kindOf(system); {
 	case yamledit.At(c.design, "systems", c.Value) == nil:
-		return fmt.Errorf("only a system can be called, and the design has none of the name %s", c.Value)
+		return fmt.Errorf("only a system can be called, and the design has no system named %q", c.Value)
 	case c.section == "load" && text(system.Get("calls")) == c.Value, callsTo(system, c.Value) != nil:
-		return fmt.Errorf("there is a call from %s to %s already", c.name, c.Value)
+		return fmt.Errorf("there is already a call from %q to %q", c.name, c.Value)
 	case c.section == "load":
 		c.aim(c.name, c.Value)
 		return nil
@@ -214,13 +214,13 @@ func (c *change) connect() error {
 	case !c.canCall(system):
 		return c.cannotCall()
 	case kind.Kind != serviceItem && system.Get("calls") != nil: // a cache has one store, and a queue one worker
-		c.note("It calls only one system, so it no longer calls %s.", words.List(callees(system), "and"))
+		c.note("It can call only one system, so it no longer calls %s.", words.List(words.Quoted(callees(system)), "and"))
 		c.dropFallbacks(c.name)
 		c.put(nil, "systems", c.name, "calls")
 	}
 	for _, cache := range callees(c.part()) {
 		if c.storeBehind(cache) == c.Value {
-			return fmt.Errorf("%s reaches %s already, through the cache %s", c.name, c.Value, cache)
+			return fmt.Errorf("%q already reaches %q through cache %q", c.name, c.Value, cache)
 		}
 	}
 	ways := c.waysToCall(c.part(), c.system(c.Value))
@@ -237,9 +237,9 @@ func (c *change) connect() error {
 // cannotCall refuses a call that a store would make, and says what may have been meant.
 func (c *change) cannotCall() error {
 	if c.canCall(c.system(c.Value)) {
-		return fmt.Errorf("%s only answers, and calls no other system: an arrow begins at the caller, so connect %s to %[1]s", c.name, c.Value)
+		return fmt.Errorf("%q cannot call other systems: an arrow begins at the caller, so connect %q to %[1]q", c.name, c.Value)
 	}
-	return fmt.Errorf("%s only answers, and calls no other system: let a service call both, or give %[1]s more machines for replicas", c.name)
+	return fmt.Errorf("%q cannot call other systems: let a service call both, or give %[1]q more machines for replicas", c.name)
 }
 
 func (c *change) putPolicy(caller, callee, policy string, value *document.Node) {
@@ -260,12 +260,12 @@ func withPolicy(system *document.Node, callee, policy string, value *document.No
 
 func (c *change) disconnect() error {
 	if c.section == "load" {
-		return fmt.Errorf("%s must call one system: connect it to another one, or remove it", c.name)
+		return fmt.Errorf("%q must call one system: connect it to another one, or remove it", c.name)
 	} else if callsTo(c.part(), c.To) == nil {
-		return fmt.Errorf("%s makes no call to %s", c.name, c.To)
+		return fmt.Errorf("%q makes no call to %q", c.name, c.To)
 	}
 	if text(c.part().Get("kind")) == cacheKind {
-		return fmt.Errorf("%s must call one system: connect it to another one, or remove it", c.name)
+		return fmt.Errorf("%q must call one system: connect it to another one, or remove it", c.name)
 	}
 	c.dropFallbacks(c.name)
 	c.put(withoutCalls(c.part(), c.To), c.section, c.name)
@@ -275,7 +275,7 @@ func (c *change) disconnect() error {
 func (c *change) setCall() error {
 	value, err := c.value()
 	if err == nil && callsTo(c.part(), c.To) == nil {
-		err = fmt.Errorf("%s makes no call to %s", c.name, c.To)
+		err = fmt.Errorf("%q makes no call to %q", c.name, c.To)
 	}
 	if isService(c.part()) && slices.Contains([]string{"do", "chance", "share"}, c.Key) {
 		// Only a call without these keys passes its answer back, and another call may do that already.

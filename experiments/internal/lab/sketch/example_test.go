@@ -25,7 +25,7 @@ func Example() {
 	fmt.Print(source.Text)
 	// Output:
 	// title: My design
-	// # Times, loads and failure rates are guesses. Write your own.
+	// # Service times, request rates and failure rates are guesses. Replace them with your own.
 	// sites: {a: 0, b: 0, c: 0}
 	// systems:
 	//   web: {kind: service, machines: 3, cores: 1, service: exponential(20ms), check: 5s, calls: {db: {}}}

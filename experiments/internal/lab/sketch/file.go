@@ -137,7 +137,7 @@ func (f *file) tree() *document.Node {
 	return with(tree, expected, "expect")
 }
 
-var errEntangled = errors.New("this change would reach further than it should: make it in the text of the scenario")
+var errEntangled = errors.New("this change would also affect other parts: make it in the text of the scenario")
 
 // write returns the scenario with the changes in its text, and the first line that differs.
 func (f *file) write() (after *file, line int64, err error) {

@@ -48,7 +48,7 @@ var (
 // labels has words for the keys that most designs have.
 var labels = map[string]language.Both{
 	"open": "Requests", "closed": "Clients", "deadline": "Deadline", "fulfil-within": "Work done within", "at": "Zone", "reads": "Reads",
-	"do": "Asks for", "timeout": "Time-out", "retry": "Retries", "breaker": "Circuit breaker", "fallback": "Fallback", "query": "Query time",
+	"do": "Operation", "timeout": "Timeout", "retry": "Retries", "breaker": "Circuit breaker", "fallback": "Fallback", "query": "Query time",
 	"cores": "Cores", "threads": "Threads", "service": "Service time", "queue": "Queue", "proxy": "Balancer software", "check": "Health check", "rate-limit": "Rate limit",
 	"chance": "Chance", "optional": "Optional", "parallel": "Calls in parallel", "size": "Keys", "ttl": "Time to live", "balancers": "In each zone",
 }
@@ -107,10 +107,10 @@ func (f *file) partForm(p Part, design *document.Node) []Group {
 	groups = append(groups, f.helpersForm(p, own))
 	rates := ratesForm(p.Path, yamledit.At(design, "faults", riskOf(design, each(p.Name))), "Each machine fails every")
 	if p.hasBalancers() {
-		rates.Fields[0].Help = "balancers are not among them"
+		rates.Fields[0].Help = "load balancers are not included"
 	}
 	if !slices.Contains(unfailing(f.scenario()), p.Name) && rates.Fields[0].Value == "" {
-		rates.Fields[0].Usual = "as the other faults of the scenario say"
+		rates.Fields[0].Usual = "as set by the scenario's other faults"
 	}
 	if groups = append(groups, rates); f.scenario().Managed(p.Name) {
 		rates.Fields[0].Label = "The whole service fails every"
@@ -246,7 +246,7 @@ func (f *file) designForm(design *document.Node) []Group {
 	_, goal := goalOf(design)
 	main := Group{Sort: "main", Fields: []Field{
 		{Action: Action{Do: "title", Value: text(f.root.Get("title"))}, Label: "Title"},
-		{Action: Action{Do: "zones", Value: strings.Join(keys(design.Get("sites")), ", ")}, Label: "Zones", Help: "places that fail apart from each other; answers call them sites", Unit: "names, such as a, b, c"},
+		{Action: Action{Do: "zones", Value: strings.Join(keys(design.Get("sites")), ", ")}, Label: "Zones", Help: "locations that fail independently; results call them sites", Unit: "names, such as a, b, c"},
 	}}
 	if users(design) != "" {
 		main.Fields = append(main.Fields, Field{Action: Action{Do: "goal", Value: goal}, Label: "Goal", Help: "the share of a year's requests that must succeed", Unit: "share, such as 99.95%", Usual: "no goal"})

@@ -131,7 +131,7 @@ func (c *change) rename() error {
 		r[riskName(c.name)] = riskName(c.Value)
 	}
 	if c.isTakenAnywhere(c.Value) {
-		return fmt.Errorf("the name %s is in use", c.Value)
+		return fmt.Errorf("the name %q is in use", c.Value)
 	}
 	for variant, design := range c.designs {
 		c.designs[variant] = r.sections(design)

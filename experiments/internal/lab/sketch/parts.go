@@ -66,7 +66,7 @@ func (c *change) add() error {
 	case c.possible:
 		return errors.New("an earlier way to add it is better")
 	case c.decoded != nil:
-		c.note("Nobody calls %s yet.", name)
+		c.note("Nothing calls %q yet.", name)
 	}
 	return nil
 }
@@ -123,7 +123,7 @@ func (c *change) addUsers() (err error) {
 		if target, err = c.addSystem(serviceItem); err != nil {
 			return err
 		}
-		c.note("Users need something to ask, so the service %s came with them.", target)
+		c.note("Users need a system to call, so service %q was added too.", target)
 	}
 	names, more, _ := beginning(usersItem, 0)
 	name := c.unused(names...)
@@ -157,7 +157,7 @@ func (c *change) remove() error {
 		}
 		for _, e := range yamledit.Entries(c.design.Get("systems")) {
 			if text(e.Value.Get("kind")) == cacheKind && c.storeBehind(e.Key.Text) == c.name && !c.isCache(c.part()) {
-				return fmt.Errorf("the cache %s needs a store: remove it first, or connect it to another one", e.Key.Text)
+				return fmt.Errorf("cache %q needs a store: remove it first, or connect it to another one", e.Key.Text)
 			}
 		}
 		if c.isCache(c.part()) && len(behind) > 0 {
@@ -190,7 +190,7 @@ func (c *change) drop(names ...string) {
 		}
 	}
 	if len(gone) > len(names) {
-		c.note("These faults went with it: %s.", words.List(gone[len(names):], "and"))
+		c.note("Its faults were removed too: %s.", words.List(words.Quoted(gone[len(names):]), "and"))
 	}
 	goal, _ := goalOf(unfold(c.designs[c.Variant]))
 	for _, path := range [][]string{{"measure", "report"}, {"expect"}} {
@@ -217,7 +217,7 @@ func (c *change) setSetting() error {
 	value, err := c.value()
 	_, p := c.kindOf(c.part())
 	if err != nil || p == nil {
-		return cmp.Or(err, fmt.Errorf("%s is no product, so it has no settings", c.name))
+		return cmp.Or(err, fmt.Errorf("%q is not a product, so it has no settings", c.name))
 	}
 	path, settings := []string{c.Key}, c.part().Get("settings")
 	if w := writtenSetting(p, c.part(), c.Key); w != nil {

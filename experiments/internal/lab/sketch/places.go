@@ -70,7 +70,7 @@ func (f *file) isPlaceable(name string) bool {
 
 func (c *change) checkPlaceable() error {
 	if c.section != "systems" || !c.isPlaceable(c.name) {
-		return fmt.Errorf("%s has no machines of its own to place", c.name)
+		return fmt.Errorf("%q has no machines of its own to place", c.name)
 	}
 	return nil
 }

@@ -78,7 +78,7 @@ func (c *change) setRate() error {
 	case err != nil:
 		return err
 	case c.section == "load" || len(names) == 0 || c.Key != "life" && c.Key != "repair":
-		return errors.New("only systems and zones have a life and a repair")
+		return errors.New("only systems and zones have a time to failure and a repair time")
 	case value != nil && plainTime.MatchString(value.Text):
 		value = document.NewText("exponential(" + value.Text + ")")
 	}
@@ -92,7 +92,7 @@ func (c *change) setRate() error {
 			c.put(value, "faults", fault, c.Key)
 			c.put(nil, "faults", fault, map[string]string{"repair": "for"}[c.Key])
 		case fault != "" && c.Key == "repair":
-			return errors.New("what fails needs a time for its repair: to let it never fail, empty the other field")
+			return errors.New("a part that fails needs a repair time: if it should never fail, clear the time to failure")
 		case fault != "":
 			c.put(nil, "faults", fault)
 			c.drop(fault)
@@ -169,7 +169,7 @@ func (c *change) setGoal() error {
 		if share += "%"; !goalPattern.MatchString("yield() > "+share) || !(r.Percent(document.NewText(share)) > 0 && r.Percent(document.NewText(share)) < 1) {
 			return errors.New("a goal is a share above 0% and below 100%, such as 99.95%")
 		} else if users(c.design) == "" {
-			return errors.New("a goal is about users: add some first")
+			return errors.New("a goal applies to users' requests: add users first")
 		}
 	}
 	for _, variant := range c.variants {

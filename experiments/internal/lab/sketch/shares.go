@@ -78,7 +78,7 @@ func (c *change) addRoute(caller, callee string) {
 }
 
 func (c *change) noteRoutes(caller string) {
-	c.note("%s sends each request to one of %s.", caller, words.List(routesOf(c.system(caller)), "and"))
+	c.note("%q sends each request to one of %s.", caller, words.List(words.Quoted(routesOf(c.system(caller))), "and"))
 }
 
 // joinSplit makes a new call of a service a route if its caller has routes, and else tells that it could have.
@@ -86,7 +86,7 @@ func (c *change) joinSplit(caller, callee string) {
 	switch {
 	case len(splittable(c.design, c.system(caller))) < 2:
 	case routesOf(c.system(caller)) == nil:
-		c.note("Each request makes all its calls. For a gateway, split the traffic in the form of %s.", caller)
+		c.note("Each request makes all its calls. For a gateway, split the traffic in the settings of %q.", caller)
 	default:
 		c.addRoute(caller, callee)
 		c.noteRoutes(caller)
@@ -97,7 +97,7 @@ func (c *change) joinSplit(caller, callee string) {
 func (c *change) split() error {
 	routes := splittable(c.design, c.part())
 	if len(routes) < 2 {
-		return fmt.Errorf("%s must call two services before it can split its traffic", c.name)
+		return fmt.Errorf("%q must call two services before it can split its traffic", c.name)
 	}
 	for _, callee := range routesOf(c.part()) {
 		c.putPolicy(c.name, callee, "share", nil)

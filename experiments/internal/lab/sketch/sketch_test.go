@@ -153,9 +153,9 @@ func TestActionsOnShippedTexts(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for a, want := range map[act]string{
-		{Do: "rename", Part: "systems.db", Value: "api"}:                   "the name api is in use",
+		{Do: "rename", Part: "systems.db", Value: "api"}:                   "the name \"api\" is in use",
 		{Do: "rename", Part: "systems.db", Value: "<b>"}:                   "is not a valid name",
-		{Do: "connect", Part: "systems.db", Value: "api"}:                  "so connect api to db",
+		{Do: "connect", Part: "systems.db", Value: "api"}:                  `so connect "api" to "db"`,
 		{Do: "add", Part: "systems.web", Value: "cache"}:                   "choose a database",
 		{Do: "split", Part: "systems.api"}:                                 "must call two services",
 		{Do: "connect", Part: "systems.api", Value: "users"}:               "only a system can be called",

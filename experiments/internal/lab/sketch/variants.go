@@ -23,7 +23,7 @@ func (c *change) keep() error {
 	}
 	c.variants, c.designs[name] = append(slices.Clip(c.variants), name), c.designs[c.Variant]
 	c.root = with(c.root, document.NewMap(c.overlayOf(c.Variant)...), "study", "variants", name)
-	c.note("This design is kept as %s. Go on changing %s, and the answers compare them.", name, c.Variant)
+	c.note("This design is saved as %q. Continue editing %q, and the results will compare them.", name, c.Variant)
 	return nil
 }
 
@@ -49,7 +49,7 @@ func (c *change) renameVariant() error {
 	} else if old == "" {
 		return errors.New("this is the only design")
 	} else if slices.Contains(c.variants, c.Value) {
-		return fmt.Errorf("the name %s is in use", c.Value)
+		return fmt.Errorf("the name %q is in use", c.Value)
 	}
 	c.variants = slices.Clone(c.variants)
 	c.variants[slices.Index(c.variants, old)], c.Variant, c.designs[c.Value] = c.Value, c.Value, c.designs[old]

@@ -23,7 +23,7 @@ func (c *change) setZones() error {
 		if err := checkName(name); err != nil {
 			return err
 		} else if sites.Get(name) != nil || !slices.Contains(before, name) && c.isTaken(name) {
-			return fmt.Errorf("the name %s is in use", name)
+			return fmt.Errorf("the name %q is in use", name)
 		}
 		old := name
 		if i < len(before) && !slices.Contains(before, name) && !slices.Contains(names, before[i]) {
@@ -80,7 +80,7 @@ func (c *change) keepPlaces(zones []string, r renaming) error {
 		}
 	}
 	if moved != nil {
-		c.note("Machines of %s have moved.", words.Some(moved, 4))
+		c.note("Machines of %s have moved.", words.Some(words.Quoted(moved), 4))
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func (c *change) renameZones(zones []string, r renaming) {
 			c.put(document.NewText(at), "load", e.Key.Text, "at")
 		} else if at != "" {
 			c.put(nil, "load", e.Key.Text, "at")
-			c.note("The load %s is in no zone now.", e.Key.Text)
+			c.note("Workload %q is no longer in a zone.", e.Key.Text)
 		}
 	}
 	c.put(r.entries(c.design.Get("faults"), r.fault), "faults")
@@ -110,7 +110,7 @@ func (c *change) renameZones(zones []string, r renaming) {
 			region, name := cmp.Or(text(links.Get("regions").Get(old)), old), r.name(old)
 			if region != name && slices.Contains(zones, name) && (name == old || !c.more) {
 				if regions.Entries = append(regions.Entries, entry(name, region)); name != old {
-					c.note("%s has the latencies of the region %s.", name, region)
+					c.note("Zone %q has the latencies of region %s.", name, region)
 				}
 			}
 		}

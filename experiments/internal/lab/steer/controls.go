@@ -80,7 +80,7 @@ func byDefault(s *experiments.Scenario, path string) *document.Node {
 func (d *actionWriter) control(c change) []draft {
 	for _, s := range d.shown() {
 		if overlay := yamledit.At(d.root, "study", "variants", s.Name); overlay != nil && sets(overlay, "", c.path) {
-			d.note = strings.TrimSpace(d.note + " The variant " + s.Name + " keeps its own value of " + c.path + ".")
+			d.note = strings.TrimSpace(d.note + " Variant \"" + s.Name + "\" keeps its own value of " + c.path + ".")
 		}
 	}
 	// The order of sites says where the first machine is. Edits keep that of a map, so it is written anew.

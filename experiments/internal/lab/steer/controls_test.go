@@ -66,7 +66,7 @@ func TestControlsLeaveVariantsAlone(t *testing.T) {
 	l := open(t, lesson(t, "breaker"), "gobreaker")
 	before := l.text
 	edit := l.click(steer.Action{Do: "set", Path: "load.users.breaker", Value: "resilience4j", Control: true})
-	if !strings.HasPrefix(line(edit), "users:") || !strings.HasPrefix(edit.Note, "The variant gobreaker keeps") || !translated(edit.Note) {
+	if !strings.HasPrefix(line(edit), "users:") || !strings.HasPrefix(edit.Note, `Variant "gobreaker" keeps`) || !translated(edit.Note) {
 		t.Errorf("%s: %s", line(edit), edit.Note)
 	}
 	if l.click(steer.Action{Do: "set", Path: "load.users.breaker", Control: true}); l.text != before {

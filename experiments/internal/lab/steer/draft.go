@@ -64,7 +64,7 @@ func (d *actionWriter) try(one draft) (Edit, *experiments.File, error) {
 	}
 	note := d.note
 	if one.skip != nil {
-		note = strings.TrimSpace(note + " The study now skips the points at which this is not possible.")
+		note = strings.TrimSpace(note + " The study now skips the configurations in which this is not possible.")
 	}
 	return Edit{text, line, d.at, note}, file, nil
 }

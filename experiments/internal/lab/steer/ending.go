@@ -48,7 +48,7 @@ func (d *actionWriter) finish(episodes []episode) (changes []change, err error) 
 		case f.Life != nil && !ends: // with an end it would come back
 			changes = append(changes, change{variant, path + ".until", instant(now)})
 		case f.Life != nil || f.Every != nil || f.Target.Rolling:
-			d.note = "The fault " + f.Name + " comes back, and lasts " + length(lasted).Text + " each time."
+			d.note = "Fault \"" + f.Name + "\" recurs, and lasts " + length(lasted).Text + " each time."
 		}
 	}
 	return changes, nil
@@ -79,14 +79,14 @@ func (d *actionWriter) began(fault string) sim.Time {
 // endable returns an error if no length ends an episode and keeps the past.
 func (d *actionWriter) endable(e episode, f *experiments.Fault) error {
 	if f == nil {
-		return fmt.Errorf("%s is not a fault of the scenario, and cannot be ended", e.Fault)
+		return fmt.Errorf("%q is not a fault of the scenario, and cannot be ended", e.Fault)
 	}
 	if _, wild := f.Harm.(experiments.Monkey); wild {
-		return fmt.Errorf("the monkey %s ends its faults itself: wait, or edit its line", f.Name)
+		return fmt.Errorf("the random fault injector (monkey) %q ends its faults itself: wait, or edit its line", f.Name)
 	}
 	other := func(p *experiments.Episode) bool { return p.Fault == f.Name && p.From != e.From }
 	if slices.ContainsFunc(e.world.Episodes, other) {
-		return fmt.Errorf("the fault %s has struck several times, and another length would change the past: wait, or edit its line", f.Name)
+		return fmt.Errorf("fault %q has occurred several times, and a new duration would also change its earlier occurrences: wait, or edit its line", f.Name)
 	}
 	return nil
 }

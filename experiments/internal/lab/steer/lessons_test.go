@@ -26,7 +26,7 @@ func lessons() []string {
 var comment = regexp.MustCompile(`(?m)(^| )#.*$`)
 
 // refusal matches the errors that an action on a machine or site in the picture may get.
-var refusal = regexp.MustCompile(`already|not isolated|nothing is cut|is not cut|does not support the operation|several times|monkey|not stopped by a fault|cannot be called`)
+var refusal = regexp.MustCompile(`already|not isolated|there is no partition|is not partitioned|does not support the operation|several times|monkey|not stopped by a fault|cannot be called`)
 
 func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
 

@@ -34,7 +34,7 @@ func (d *actionWriter) checkLink(places []string) error {
 	}
 	for _, place := range places {
 		if !slices.ContainsFunc(d.shown(), func(s *experiments.Scenario) bool { return sitesOf(s, place) != nil }) {
-			return fmt.Errorf("there is no site %q that can be cut off", place)
+			return fmt.Errorf("there is no site %q that can be partitioned", place)
 		}
 	}
 	return nil
@@ -66,11 +66,11 @@ func (d *actionWriter) heal(a Action) ([]draft, error) {
 			return nil, err
 		}
 		if found = slices.DeleteFunc(found, func(e episode) bool { return !e.isolates(a.Machines) }); len(found) == 0 {
-			return nil, fmt.Errorf("%s not isolated; to end a cut between sites, heal their link", are(a.Machines))
+			return nil, fmt.Errorf("%s not isolated; to end a partition between sites, heal their link", are(a.Machines))
 		}
 	}
 	if len(found) == 0 {
-		return nil, errors.New("nothing is cut")
+		return nil, errors.New("there is no partition")
 	}
 	changes, err := d.finish(found)
 	return d.alter(changes...), err
@@ -159,7 +159,7 @@ func (d *actionWriter) healLink(places []string) ([]draft, error) {
 	}
 	found := slices.DeleteFunc(d.inForce(parts), func(e episode) bool { meant, _ := e.links(places); return meant == nil })
 	if len(found) == 0 {
-		return nil, errors.New("this link is not cut")
+		return nil, errors.New("this link is not partitioned")
 	}
 	partial := func(e episode) bool { _, bySites := e.sides(); return !bySites }
 	if whole := slices.DeleteFunc(slices.Clone(found), partial); len(whole) > 0 {
@@ -194,7 +194,7 @@ func (d *actionWriter) keeping(ended []episode, places []string, begins sim.Time
 		done = append(done, e.Fault)
 		targets := pairs(others)
 		if !bySites || e.As.Kind.Name != "partition" || len(targets) > restMax {
-			d.note = "The fault " + e.Fault + " ends on all links that it has cut."
+			d.note = "Fault \"" + e.Fault + "\" ends on all links that it affects."
 			continue
 		}
 		for _, target := range targets {

@@ -26,7 +26,7 @@ func machines(w *experiments.World, names []string) (found []*nodes.Node) {
 // selectors returns what a fault calls some machines. Each must be in one of the worlds.
 func (d *actionWriter) selectors(names []string) (selectors []string, err error) {
 	if len(names) == 0 {
-		return nil, errors.New("no machine is chosen")
+		return nil, errors.New("no machine is selected")
 	}
 	for _, name := range names {
 		selector := ""
@@ -38,7 +38,7 @@ func (d *actionWriter) selectors(names []string) (selectors []string, err error)
 			}
 		}
 		if selector == "" {
-			return nil, fmt.Errorf("%q is not a machine that a fault can hit", name)
+			return nil, fmt.Errorf("%q is not a machine that a fault can target", name)
 		}
 		selectors = words.Once(selectors, selector)
 	}
@@ -94,7 +94,7 @@ func (d *actionWriter) restart(a Action) ([]draft, error) {
 	}
 	for _, e := range found {
 		if !within(e.world, e.Targets[0], a.Machines) {
-			d.note = "The fault " + e.Fault + " ends for all machines that it has hit."
+			d.note = "Fault \"" + e.Fault + "\" ends for all machines that it affects."
 		}
 	}
 	changes, err := d.finish(found)
@@ -111,7 +111,7 @@ func (d *actionWriter) fail(a Action) ([]draft, error) {
 		switch {
 		case !has(w.Scenario):
 		case shows(w, a.System, glance.Part{Name: part, State: "dead"}):
-			err = fmt.Errorf("the disk %s is dead already", disk)
+			err = fmt.Errorf("disk %s has already failed", disk)
 		case shows(w, a.System, glance.Part{Name: part, State: "rebuilding"}): // a fault would change nothing
 			err = fmt.Errorf("the disk %s has failed already and is being rebuilt: choose another one", disk)
 		default:

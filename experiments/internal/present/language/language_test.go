@@ -73,10 +73,10 @@ var sentences = [][2]string{
 	{"line 1: this is not UTF-8; save the file as UTF-8", "第 1 行：文件的编码不是 UTF-8；请以 UTF-8 编码重新保存"},
 	{`line 5: no key; "：" is a full-width character: type the ASCII ": " instead`, "第 5 行：no key；“：”是全角字符：请改用半角的“: ”"},
 	{"response time of reads", "reads 的请求耗时"}, // a name is no word
-	{"5.282 s: since 2.000 s 108 requests of left had no success because of cut: 100 were never answered, 1 was refused",
+	{"5.282 s: since 2.000 s, 108 requests from \"left\" failed because of fault \"cut\": 100 were left without a response, 1 was refused",
 		"5.282 s：自 2.000 s 起，left 有 108 个请求因故障 cut 而未成功：100 个始终没有响应，1 个被拒绝"},
-	{"11:06:41.010: store: suspicion at store.2 until the end", "11:06:41.010：store 的 store.2：怀疑主节点宕机，持续到运行结束"},
-	{"1.000 s: bad begins: {errors: web, at: 1s} hits web.1", "1.000 s：故障 bad 开始：{errors: web, at: 1s} 作用于 web.1"},
+	{"11:06:41.010: system \"store\": suspicion at store.2 until the end", "11:06:41.010：store 的 store.2：怀疑主节点宕机，持续到运行结束"},
+	{"1.000 s: fault \"bad\" begins: {errors: web, at: 1s} hits web.1", "1.000 s：故障 bad 开始：{errors: web, at: 1s} 作用于 web.1"},
 	{`unknown key "read"; did you mean "reads"?`, "未知的键“read”；是不是想写“reads”？"},
 	{"reads", ""},
 	{"Backup", ""},

@@ -1,5 +1,5 @@
 title: A replicated store
-# Times, loads and failure rates are guesses. Write your own.
+# Service times, request rates and failure rates are guesses. Replace them with your own.
 sites: {a: 0, b: 0, c: 0}
 systems:
   store: {kind: cassandra, replicas: 3, settings: {consistency: QUORUM}}

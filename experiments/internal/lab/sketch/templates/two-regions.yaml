@@ -1,5 +1,5 @@
 title: Two regions
-# Times, loads and failure rates are guesses. Write your own.
+# Service times, request rates and failure rates are guesses. Replace them with your own.
 sites: {eu: 0, us: 0}
 links: {matrix: cloud-regions}
 systems:

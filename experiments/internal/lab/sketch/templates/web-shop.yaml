@@ -1,5 +1,5 @@
 title: A web shop
-# Times, loads and failure rates are guesses. Write your own.
+# Service times, request rates and failure rates are guesses. Replace them with your own.
 sites: {a: 0, b: 0, c: 0}
 systems:
   web: {kind: service, machines: 3, cores: 1, service: exponential(20ms), check: 5s, calls: {sessions: {do: read, timeout: 200ms}, orders: {}}}

@@ -1,7 +1,12 @@
 # Faults whose sentences in a story differ.
 sites: {A: 3, B: 2}
 links: {default: 1ms, A/B: {paths: {north: 1ms, south: 2ms}}}
-systems: {db: {kind: raft}, array: {kind: raid}}
+systems:
+  db: {kind: raft}
+  array: {kind: raid}
+  web: {kind: service, machines: 2, deploy: {}}
+  store: {kind: primary}
+  fs: {kind: hdfs}
 load: {users: {calls: array, open: 100/s, asks: {write: 100%}}}
 measure: {to: 1s}
 faults:
@@ -36,5 +41,11 @@ faults:
   f28: {clock-drift: db.A1+db.A2, at: 900ms}
   f29: {kill: db.A1, at: 900ms}
   f30: {kill: db.A2+db.A3, at: 900ms}
+  f31: {release: web, errors: 20%, slowdown: 2, fills: 1m, at: 900ms}
+  f32: {release: web, broken: image, at: 900ms}
+  f33: {errors: web, share: 30%, at: 900ms}
+  f34: {maintenance: web, at: 900ms}
+  f35: {delete: store, share: 30%, at: 900ms}
+  f36: {decommission: fs.A1, at: 900ms}
   late: {late-message: [A, B], at: 0s, for: 800ms}
   never: {late-message: [B, A], at: 0s}
