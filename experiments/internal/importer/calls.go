@@ -9,41 +9,45 @@ import (
 	"nines/experiments/internal/importer/callgraph"
 )
 
+// calls returns the `calls` map of an endpoint. The first call to a system is named after it. Further calls to the
+// same system get a unique name and a `to` key.
 func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
-	var calls keys
-	names, head := callgraph.Names{}, ""
+	var calls mapBuilder
+	names, head := callgraph.Names{}, "" // head is the first call of the current concurrent group
 	for _, c := range e.Calls {
 		names[c.To.System.Name] = true
 	}
 	for _, c := range e.Calls {
-		// A store never fails by itself here, so what follows its failures keeps a call of its own.
-		if slices.ContainsFunc(e.Calls, func(other callgraph.Call) bool {
-			return standsIn(e, other) && other.Fallbacks[0] == c.To && other.To.System.Kind == callgraph.Service
-		}) {
+		// The fallback of a service call is written only as that call's `fallback` key. The fallback of a store call
+		// also stays a separate call, because a simulated store has no random errors that would trigger it.
+		isServiceFallback := slices.ContainsFunc(e.Calls, func(other callgraph.Call) bool {
+			return hasSimpleFallback(e, other) && other.Fallbacks[0] == c.To && other.To.System.Kind == callgraph.Service
+		})
+		if isServiceFallback {
 			if !c.Query.IsZero() {
 				d.note("The fallback of %s to %s takes no time here, but %s in the traces.", e.System.Name, c.To.System.Name, callgraph.Duration(c.Query.Mean()))
 			}
 			continue
 		}
-		var k keys
+		var k mapBuilder
 		to := c.To.System
 		name := to.Name
 		if calls.node().Get(name) != nil {
-			name = names.Take(strings.TrimSuffix(to.Name+"-"+again(e, c), "-"))
-			k.say("to", to.Name)
+			name = names.Take(strings.TrimSuffix(to.Name+"-"+callSuffix(e, c), "-"))
+			k.setText("to", to.Name)
 		}
-		if asked := askedFor(c.To); asked != "" {
-			k.say("do", asked)
+		if operation := operationOf(c.To); operation != "" {
+			k.setText("do", operation)
 		}
 		if c.Together && head != "" {
-			k.say("with", head)
+			k.setText("with", head)
 		} else {
 			head = name
 		}
 		d.call(&k, c)
 		d.mesh(&k, e.System, c)
-		if standsIn(e, c) {
-			k.say("fallback", c.Fallbacks[0].System.Name)
+		if hasSimpleFallback(e, c) {
+			k.setText("fallback", c.Fallbacks[0].System.Name)
 		} else if c.Fallbacks != nil {
 			d.note("%s calls %s when %s has failed. No fallback can say that, so the failure counts here.", e.System.Name, c.Fallbacks[0].System.Name, to.Name)
 		}
@@ -52,17 +56,22 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 	return calls.node()
 }
 
-// standsIn tells whether the key fallback can say what follows the failure of a call. It names only a system.
-func standsIn(e *callgraph.Endpoint, c callgraph.Call) bool {
+// hasSimpleFallback reports whether the `fallback` key, which names only a system, can express what e does when c
+// fails. That requires exactly one fallback, to another system without named endpoints or a fallback of its own.
+// Topics are not supported on either side.
+func hasSimpleFallback(e *callgraph.Endpoint, c callgraph.Call) bool {
 	if len(c.Fallbacks) != 1 || !slices.ContainsFunc(e.Calls, func(other callgraph.Call) bool { return other.To == c.Fallbacks[0] && other.Fallbacks == nil }) {
 		return false
 	}
 	to, spare := c.To.System, c.Fallbacks[0].System
-	return spare != to && spare != e.System && !spare.Topic && !to.Topic && !hasEndpoints(spare)
+	isThirdSystem := spare != to && spare != e.System
+	involvesTopic := spare.Topic || to.Topic
+	return isThirdSystem && !involvesTopic && !hasEndpoints(spare)
 }
 
-// again returns the word that tells a further call to a system from the first one, or "".
-func again(e *callgraph.Endpoint, c callgraph.Call) string {
+// callSuffix returns the endpoint name that distinguishes c from e's first call to the same system, or "" if both
+// call the same endpoint.
+func callSuffix(e *callgraph.Endpoint, c callgraph.Call) string {
 	earlier := e.Calls[slices.IndexFunc(e.Calls, func(other callgraph.Call) bool { return other.To.System == c.To.System })]
 	if earlier.To == c.To {
 		return ""
@@ -70,8 +79,8 @@ func again(e *callgraph.Endpoint, c callgraph.Call) string {
 	return c.To.Name
 }
 
-// askedFor returns the do of a call, or "" if it needs none.
-func askedFor(e *callgraph.Endpoint) string {
+// operationOf returns the `do` value for a call to e, or "" if the call needs none.
+func operationOf(e *callgraph.Endpoint) string {
 	switch {
 	case hasEndpoints(e.System):
 		return e.Name
@@ -85,7 +94,17 @@ func askedFor(e *callgraph.Endpoint) string {
 	return ""
 }
 
-func (d *draft) call(k *keys, c callgraph.Call) {
+const (
+	// certainChance is the probability from which a call is written as unconditional. It is a heuristic.
+	certainChance = 0.995
+	// backoffMin is the pause, in nanoseconds, below which a retry counts as immediate. It is a heuristic.
+	backoffMin = 2e6
+	// backoffMax caps the base of an inferred backoff, in nanoseconds.
+	backoffMax = 20e9
+)
+
+// call adds the traced settings of c to k, and omits those that have their default values.
+func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 	if c.When != nil {
 		k.set("when", d.when(c))
 	}
@@ -93,31 +112,31 @@ func (d *draft) call(k *keys, c callgraph.Call) {
 		name, value string
 		given       bool
 	}{
-		{"times", number(c.Times), c.Times > 1},
+		{"times", formatInt(c.Times), c.Times > 1},
 		{"parallel", "true", c.Parallel},
-		{"chance", callgraph.Percent(c.ChanceInBranches()), c.ChanceInBranches() < 0.995},
+		{"chance", callgraph.Percent(c.ChanceInBranches()), c.ChanceInBranches() < certainChance},
 		{"wait", "false", c.Detached},
 		{"query", c.Query.String(), !c.Query.IsZero() && c.To.System.Kind != "zookeeper"},
 		{"timeout", callgraph.Duration(float64(c.Timeout)), c.Timeout > 0},
 		{"optional", "true", c.Optional},
 	} {
 		if key.given {
-			k.say(key.name, key.value)
+			k.setText(key.name, key.value)
 		}
 	}
 	if c.Workers > 0 {
-		k.set("times", d.explained(number(c.Times), fmt.Sprintf("the first of %d workers that share these calls", c.Workers)))
+		k.set("times", d.explained(formatInt(c.Times), fmt.Sprintf("the first of %d workers that share these calls", c.Workers)))
 	}
 	if c.Retries > 0 {
-		var retry keys
-		retry.say("times", number(c.Retries))
-		if c.Backoff < 2e6 {
-			retry.say("backoff", "none")
+		var retry mapBuilder
+		retry.setText("times", formatInt(c.Retries))
+		if c.Backoff < backoffMin {
+			retry.setText("backoff", "none")
 		} else if c.Steady {
-			retry.say("backoff", "constant")
-			retry.say("base", callgraph.Duration(callgraph.Round(min(float64(c.Backoff), 20e9), 0.05)))
-		} else { // the default waits for a random part of the base
-			retry.say("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), 20e9), 0.2)))
+			retry.setText("backoff", "constant")
+			retry.setText("base", callgraph.Duration(callgraph.Round(min(float64(c.Backoff), backoffMax), 0.05)))
+		} else { // the default backoff has full jitter, so its mean is half the base
+			retry.setText("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), backoffMax), 0.2)))
 		}
 		guessed := retry.node()
 		d.comments[guessed] = comment{"the most that were seen", true}

@@ -9,9 +9,10 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// choices adds those of all endpoints of a service, and names their branches.
-func (d *draft) choices(k *keys, s *callgraph.System) {
-	var choices keys
+// choices adds the `branches` key for all endpoints of a service, and records the name of each branch in
+// d.branches.
+func (d *draft) choices(k *mapBuilder, s *callgraph.System) {
+	var choices mapBuilder
 	choiceNames, branchNames := callgraph.Names{}, callgraph.Names{}
 	for _, e := range s.Endpoints {
 		for _, choice := range e.Choices {
@@ -29,7 +30,8 @@ func (d *draft) choices(k *keys, s *callgraph.System) {
 	}
 }
 
-// nameOfBranch goes by those of its calls that the fewest other branches have.
+// nameOfBranch names a branch after the target of its most distinctive call: the one shared with the fewest other
+// branches.
 func nameOfBranch(e *callgraph.Endpoint, b *callgraph.Branch) string {
 	calls := slices.DeleteFunc(slices.Clone(e.Calls), func(c callgraph.Call) bool { return !slices.Contains(c.When, b) })
 	if len(calls) == 0 {
@@ -42,18 +44,19 @@ func nameOfBranch(e *callgraph.Endpoint, b *callgraph.Branch) string {
 	return to.System.Name
 }
 
-// percentages returns round shares that come to 100%. The first is the greatest, and takes the rest.
+// percentages returns a map from names to rounded percentages that sum to 100%. The first share must be the
+// largest, because it absorbs the rounding errors.
 func percentages(names []string, shares []float64) *document.Node {
-	var all keys
-	all.say(names[0], "")
+	var all mapBuilder
+	all.setText(names[0], "")
 	rest := 100.0
 	within := min(0.01, shares[0]/20) // so that the errors of all others are small beside the first
 	for i, share := range shares[1:] {
 		percent := max(1e-4, callgraph.Round(100*share, within))
-		all.say(names[i+1], strconv.FormatFloat(percent, 'f', -1, 64)+"%")
+		all.setText(names[i+1], strconv.FormatFloat(percent, 'f', -1, 64)+"%")
 		rest -= percent
 	}
-	all.say(names[0], strconv.FormatFloat(callgraph.Round(rest, 1e-10), 'f', -1, 64)+"%")
+	all.setText(names[0], strconv.FormatFloat(callgraph.Round(rest, 1e-10), 'f', -1, 64)+"%")
 	return all.node()
 }
 
@@ -66,13 +69,17 @@ func (d *draft) when(c callgraph.Call) *document.Node {
 	return document.NewList(names...)
 }
 
-// withoutOverruledBranches takes a call out of its branches if a correction says how often it is made, and does not name any.
+// withoutOverruledBranches removes `when` from each call whose `chance` or `share` the user has corrected without
+// also setting `when`. The corrected value then applies to all requests. before and after are the same subtree
+// without and with the corrections.
 func withoutOverruledBranches(before, after *document.Node) *document.Node {
 	if before == nil || before == after {
 		return after
 	}
 	isChanged := func(key string) bool { return after.Get(key) != before.Get(key) }
-	if when := before.Get("when"); when != nil && when.Kind == document.List && !isChanged("when") && (isChanged("chance") || isChanged("share")) {
+	when := before.Get("when")
+	hasImportedBranches := when != nil && when.Kind == document.List && !isChanged("when")
+	if hasImportedBranches && (isChanged("chance") || isChanged("share")) {
 		return yamledit.With(after, []string{"when"}, nil)
 	}
 	for _, e := range after.Entries {

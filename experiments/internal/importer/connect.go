@@ -9,7 +9,8 @@ import (
 	"nines/sim/words"
 )
 
-// addOutsideStores makes a system of each host outside the files at which an untraced service has a store.
+// addOutsideStores adds a system for each external store, such as a managed database, that the settings of an
+// untraced service refer to. Services that name the same host and product share one system.
 func (m *model) addOutsideStores() {
 	type identity struct {
 		host    [sha256.Size]byte
@@ -41,12 +42,13 @@ func (m *model) addOutsideStores() {
 	}
 }
 
-// connect gives the untraced services the calls that their settings suggest. Traced ones keep those of their traces.
+// connect adds to each untraced service the calls that its configuration suggests, except calls that would form a
+// cycle. Traced services keep only their traced calls, and a note lists the configured calls that no trace shows.
 func (m *model) connect() {
 	var unseen []string
 	for _, s := range m.entriesFirst() {
-		safe := map[*callgraph.System]bool{} // they do not lead back to s, and its new calls cannot change that
-		for _, to := range m.stated(s) {
+		safe := map[*callgraph.System]bool{} // caches systems with no path to s; new calls from s cannot create one
+		for _, to := range m.configuredCallees(s) {
 			switch {
 			case s.Kind != callgraph.Service:
 			case !m.untraced[s] && !s.Untraced:
@@ -67,13 +69,15 @@ func (m *model) connect() {
 	}
 }
 
+// addCall adds one unconditional call between the first endpoints of two systems.
 func addCall(from, to *callgraph.System, p callgraph.Policy) {
 	from.Endpoints[0].Calls = append(from.Endpoints[0].Calls, callgraph.Call{To: to.Endpoints[0], Times: 1, Chance: 1, Policy: p})
 }
 
-// stated returns the systems whose addresses a system has, and then the likely targets of its missing
-// calls. These stay open all the same, because the real target may be weaker.
-func (m *model) stated(s *callgraph.System) (all []*callgraph.System) {
+// configuredCallees returns the systems whose addresses appear in the configuration of s, followed by the likely
+// targets of its unresolved addresses. The latter remain open questions, because the real target may be less
+// redundant.
+func (m *model) configuredCallees(s *callgraph.System) (all []*callgraph.System) {
 	w := m.workloads[s]
 	if w == nil {
 		return nil
@@ -90,13 +94,14 @@ func (m *model) stated(s *callgraph.System) (all []*callgraph.System) {
 	return all
 }
 
-// entriesFirst returns the systems that have a workload, those near the outside first. So a circle is cut at the call that goes back.
+// entriesFirst returns the systems that have a workload, in depth-first order from the likeliest entry points.
+// Adding calls in this order breaks a cycle at the call that points back towards the users.
 func (m *model) entriesFirst() (order []*callgraph.System) {
 	var walk func(s *callgraph.System)
 	walk = func(s *callgraph.System) {
 		if m.workloads[s] != nil && !slices.Contains(order, s) {
 			order = append(order, s)
-			for _, to := range m.stated(s) {
+			for _, to := range m.configuredCallees(s) {
 				walk(to)
 			}
 		}

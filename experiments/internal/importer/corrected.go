@@ -11,17 +11,19 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// corrected lists the values of the user's corrections, however their paths are written.
-// The import keeps what they refer to, even where it would leave it out by itself.
-type corrected []correction
+// correctionList holds the user's corrections (--with), flattened to one entry per value. The import consults it
+// early, so that it keeps any system that they refer to, even one that it would otherwise exclude.
+type correctionList []correction
 
+// correction sets the value at one key path. A null value removes the key.
 type correction struct {
 	path  []string
-	value *document.Node // no map, unless it is empty
-	names []string       // that may be those of systems or loads
+	value *document.Node // a scalar, a list or an empty map
+	names []string       // the words in path and value that may name a system or a load
 }
 
-func listCorrections(n *document.Node, above ...string) (all corrected) {
+// listCorrections flattens the map n, treating nested maps and dotted keys alike. above is the path of n.
+func listCorrections(n *document.Node, above ...string) (all correctionList) {
 	for _, e := range yamledit.Entries(n) {
 		path := slices.Concat(above, strings.Split(e.Key.Text, "."))
 		if len(e.Value.Entries) == 0 {
@@ -32,9 +34,11 @@ func listCorrections(n *document.Node, above ...string) (all corrected) {
 	return all
 }
 
-// namelessKeys have prose or the names of products, which may be those of systems by chance.
+// namelessKeys lists keys whose values are free text or product names. A match with a system name there is a
+// coincidence.
 var namelessKeys = []string{"title", "lesson", "conclusion", "labels", "question", "products", "files", "kind", "proxy", "settings", missingKey}
 
+// newCorrection returns the correction for a path, with the names that it may refer to.
 func newCorrection(path []string, value *document.Node) correction {
 	c := correction{path: path, value: value}
 	for i, step := range path {
@@ -55,22 +59,23 @@ func namesIn(value *document.Node) []string {
 	return namePattern.FindAllString(yamledit.Spelled(value), -1)
 }
 
-// mentions tells whether a correction changes, calls, breaks or measures a system or load.
-func (c corrected) mentions(name string) bool {
+// mentions reports whether any correction refers to the named system or load, such as in a call, a fault or a
+// measure.
+func (c correctionList) mentions(name string) bool {
 	return slices.ContainsFunc(c, func(one correction) bool { return slices.Contains(one.names, name) })
 }
 
 // names tells whether the corrections mention a workload or its load.
-func (c corrected) names(w *workload.Workload) bool {
+func (c correctionList) names(w *workload.Workload) bool {
 	return c.mentions(callgraph.Plain(w.Name)) || c.namesLoadOf(w.Name)
 }
 
-func (c corrected) namesLoadOf(system string) bool {
+func (c correctionList) namesLoadOf(system string) bool {
 	return c.mentions(callgraph.Plain(system) + loadSuffix)
 }
 
-// removes tells whether the last word on a system is its removal.
-func (c corrected) removes(system string) bool {
+// removes reports whether the last correction that concerns a system removes it.
+func (c correctionList) removes(system string) bool {
 	for _, one := range slices.Backward(c) {
 		if one.isBelow("systems", system) {
 			return one.isRemoval() && len(one.path) == 2
@@ -82,7 +87,7 @@ func (c corrected) removes(system string) bool {
 func (c correction) isRemoval() bool { return c.value.Kind == document.Null }
 
 // touches tells whether a correction is at a path, or below it.
-func (c corrected) touches(path ...string) bool {
+func (c correctionList) touches(path ...string) bool {
 	return slices.ContainsFunc(c, func(one correction) bool { return one.isBelow(path...) })
 }
 
@@ -90,28 +95,31 @@ func (c correction) isBelow(path ...string) bool {
 	return len(c.path) >= len(path) && slices.Equal(c.path[:len(path)], path)
 }
 
-func (c corrected) changesLoad(name string) bool { return c.touches("load", name) }
+func (c correctionList) changesLoad(name string) bool { return c.touches("load", name) }
 
-// serviceKeys are those of an imported service that no store has.
+// serviceKeys lists the keys that a service can have and a store cannot.
 var serviceKeys = []string{"service", "threads", "cores", "queue", "errors", "check", "balancer", "deploy", "autoscale", missingKey}
 
 func (c correction) isOfService() bool {
 	return len(c.path) > 2 && c.path[0] == "systems" && slices.Contains(serviceKeys, c.path[2])
 }
 
-// overrule lets the corrections decide what a store is. A kind of their own drops the settings of the product that
-// was found, and the keys of a service undo a guess.
-func (c corrected) overrule(w *workload.Workload) {
+// overrule applies the user's corrections to a workload that was classified as a store or broker. It becomes a
+// service if they set `kind: service`, or if the classification was a guess and they set keys that only a service
+// has. If they give an operator-managed store another kind, the detected product's settings are dropped.
+func (c correctionList) overrule(w *workload.Workload) {
 	name := callgraph.Plain(w.Name)
 	isGuess := w.Sign != "" || w.Product == workload.OtherStore || w.Product == workload.OtherBroker
 	for _, one := range c {
 		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingKey)
 		makesCall := one.isBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
+		setsKind := one.isBelow("systems", name, "kind")
+		treatsAsService := one.isOfService() || makesCall
 		switch {
 		case w.Product == "" || !one.isBelow("systems", name) || dropsKey:
-		case one.isBelow("systems", name, "kind") && one.value.Text == callgraph.Service, isGuess && (one.isOfService() || makesCall):
+		case setsKind && one.value.Text == callgraph.Service, isGuess && treatsAsService:
 			w.Program, w.Keys = workload.Program{}, nil
-		case one.isBelow("systems", name, "kind") && one.value.Text != w.Product && w.Operated:
+		case setsKind && one.value.Text != w.Product && w.Operated:
 			w.Product, w.Keys = one.value.Text, nil
 		}
 	}

@@ -13,7 +13,8 @@ import (
 	"nines/sim/words"
 )
 
-// correct lays the user's corrections over a tree, as a variant would be.
+// correct returns tree with the user's corrections applied, in the same way as a variant. It notes anything that
+// they add, because a misspelled name silently creates a new system or call.
 func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) {
 	var r document.Reader
 	if o.Corrections == nil {
@@ -24,10 +25,10 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 		return nil, r.Err()
 	}
 	for i := range changes {
-		changes[i] = upToText(tree, changes[i])
+		changes[i] = nestBelowScalar(tree, changes[i])
 	}
 	corrected := r.Apply(tree, changes...)
-	// The keys with a short form are those of services, or are the same in other kinds.
+	// The schema of a service is enough to expand shorthands: other kinds use the same ones.
 	service, link := param.Value{Inner: o.Registry.System(callgraph.Service).New().Params()}, param.Value{Shorthand: "latency"}
 	service.Inner[slices.IndexFunc(service.Inner, func(p param.Param) bool { return p.Name == "pools" })].Value.Shorthand = "size" // of each entry
 	if now := corrected.Get("links"); now != nil {
@@ -38,12 +39,12 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 		name, now := e.Key.Text, yamledit.At(corrected, "systems", e.Key.Text)
 		if now != nil && now != e.Value {
 			now = keepShorthands(e.Value, withoutOverruledBranches(e.Value, now), service)
-			if endpoints := now.Get("endpoints"); endpoints != nil { // the short keys stand above them
+			if endpoints := now.Get("endpoints"); endpoints != nil { // move the long endpoints map to the end
 				now = yamledit.With(yamledit.With(now, []string{"endpoints"}, nil), []string{"endpoints"}, endpoints)
 			}
 			corrected = yamledit.With(corrected, []string{"systems", name}, now)
 		}
-		// A user who names a proxy means one of its own, as everywhere else.
+		// Configuring a proxy implies a separate load balancer, so drop the guess of client-side balancing.
 		if balancer := now.Get("balancer"); d.comments[balancer].guess && (now.Get("proxy") != nil || now.Get("forward") != nil) {
 			corrected = yamledit.With(corrected, []string{"systems", name, "balancer"}, nil)
 		}
@@ -61,8 +62,9 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	return corrected, r.Err()
 }
 
-// upToText ends the path of a change where the tree has a plain value, and makes maps of the rest.
-func upToText(tree *document.Node, change document.Entry) document.Entry {
+// nestBelowScalar rewrites a change whose dotted path continues below a scalar in tree. For example, if query is
+// 5ms, then `query.cancel: true` becomes `query: {cancel: true}`. Other changes are returned as they are.
+func nestBelowScalar(tree *document.Node, change document.Entry) document.Entry {
 	steps := strings.Split(change.Key.Text, ".")
 	for i := len(steps) - 1; i > 0; i-- {
 		if n := yamledit.At(tree, steps[:i]...); n != nil && n.Kind == document.Text {
@@ -78,12 +80,14 @@ func upToText(tree *document.Node, change document.Entry) document.Entry {
 	return change
 }
 
-// addition is a system, load, endpoint or call that only the corrections have. A slip of a name makes one.
+// addition is a system, load, endpoint or call that exists only in the corrections, possibly because of a typo.
 type addition struct {
-	path, meant string
-	key         *document.Node
+	path, meant string         // its dotted path, and a similar existing name or ""
+	key         *document.Node // gives the position for an error
 }
 
+// additions returns the systems, loads, endpoints and calls that after has and before lacks. path locates both
+// subtrees.
 func additions(before, after *document.Node, path []string) (added []addition) {
 	named := len(path) > 0 && slices.Contains([]string{"systems", "load", "endpoints", "calls"}, path[len(path)-1])
 	for _, e := range after.Entries {
@@ -101,13 +105,14 @@ func additions(before, after *document.Node, path []string) (added []addition) {
 	return added
 }
 
-// blame returns the errors of a corrected scenario where the user can mend them: at a misspelt name, or else in
-// the corrections. What a correction has broken elsewhere is shown in the text of the scenario.
-func (d *draft) blame(tree *document.Node, o Options, inText error) error {
+// locateErrors returns the errors of an invalid corrected scenario, positioned where the user can fix them. Likely
+// typos come first, followed by the errors in the corrections file. If any error has no position in that file,
+// inText is used instead, which has the same errors positioned in the generated scenario.
+func (d *draft) locateErrors(tree *document.Node, o Options, inText error) error {
 	var r document.Reader
-	for _, slip := range d.nearMisses {
-		if slip.key.Pos.Line > 0 {
-			r.Errorf(slip.key, "the sources have no %s; did you mean %q?", slip.path, slip.meant)
+	for _, typo := range d.nearMisses {
+		if typo.key.Pos.Line > 0 {
+			r.Errorf(typo.key, "the sources have no %s; did you mean %q?", typo.path, typo.meant)
 		}
 	}
 	_, err := decode.Tree(o.Name, tree, o.Registry)
@@ -118,15 +123,17 @@ func (d *draft) blame(tree *document.Node, o Options, inText error) error {
 	return r.Err()
 }
 
-// keepShorthands brings back each plain value that a map has replaced, under the key that it stands for.
-// So query: {cancel: true} keeps the time of query: 5ms.
+// keepShorthands preserves an imported shorthand value when a correction replaces it with a map, by moving it
+// under its full key. For example, `query: {cancel: true}` keeps the time from `query: 5ms`. v is the schema of
+// the value.
 func keepShorthands(before, after *document.Node, v param.Value) *document.Node {
 	if before == nil || before == after || after.Kind != document.Map {
 		return after
 	}
 	kept := *after
 	kept.Entries = slices.Clone(after.Entries)
-	if before.Kind == document.Text && before.Text != v.Instead && !v.Named && v.Shorthand != "" && after.Get(v.Shorthand) == nil {
+	wasShorthand := before.Kind == document.Text && before.Text != v.Instead && !v.Named && v.Shorthand != ""
+	if wasShorthand && after.Get(v.Shorthand) == nil {
 		kept.Entries = slices.Insert(kept.Entries, 0, document.NewEntry(v.Shorthand, before))
 		return &kept
 	}

@@ -1,20 +1,23 @@
-// Package importer makes a scenario of traces, manifests and Compose files, and says how far to trust it.
+// Package importer builds a scenario from traces, manifests and Compose files, and reports what it had to guess.
 //
 //	files ──input──▶ spans ──callgraph──▶ graph ─┐
 //	          ├────▶ manifests ─┬▶ workloads ────┴─merge─▶ draft ──corrections─┬▶ scenario ──run──▶ fit
 //	          └────▶ compose ───┘                                              └▶ questions
 //
-// What the sources cannot tell is a guess with a comment. A guess about faults errs towards danger:
-// one machine, and no health check. A guess about capacity is written guess(VALUE), so that
-// commands can name it. What the scenario may lack altogether is a gap: it becomes an entry of
-// missing-calls, which withholds every all-clear, and a [Question].
+// A value that the input does not provide is guessed, and gets a comment. Guesses about redundancy are
+// pessimistic: one machine, and no health check. A guess about capacity is written as guess(VALUE), so that
+// other commands can warn about it. A dependency that may be missing altogether is a gap. It becomes a
+// [Question] and an entry in missing-calls, which keeps commands from reporting the design as safe.
+//
+// In this package, a workload is a deployed program, as in Kubernetes, and a load is an entry under the
+// scenario's load key. Corrections are the user's overrides from the --with file.
 //
 // The text depends on the set of spans and objects alone, not on their order or on the files' names. Times
 // are fitted in floating point and then rounded, so another processor may differ in a last digit.
 //
 // # What traces give
 //
-//   - machines, sites: the instances that run while the usual request comes, and their
+//   - machines, sites: the instances that are active at a typical moment, and their
 //     cloud.availability_zone. Those that name one host or node are one machine.
 //   - endpoints: the route, method of RPC or path, without identifiers. A service with one has no
 //     such key.
@@ -23,16 +26,16 @@
 //   - branches, when: calls that come together more or less often than by chance.
 //   - wait: false: calls that outlive their request.
 //   - retry: a call that follows a failed one to the same endpoint. It does not count in times.
-//   - timeout: failed calls that end at one length, before their server does.
+//   - timeout: failed calls that end after the same duration, before their server span ends.
 //   - optional: requests that nearly always succeed when the call has failed.
 //   - fallback: a call that follows the failure of another, and nothing else.
-//   - errors: failures that begin there, and calls that reached no server. An answer 4xx is none,
+//   - errors: failures that begin there, and calls that reached no server. A 4xx is not an error,
 //     except 408 and 429.
 //   - service, service-after: the span without its awaited calls.
-//   - threads, pools: the number of requests at a time beyond which they took longer. Those that
-//     waited are left out of the times.
+//   - threads, pools: the number of concurrent requests above which latency rose. Requests that
+//     queued are excluded from the service times.
 //   - links: the client's span less the server's. If callees differ much, the nearest gives the
-//     link, and the others take longer themselves.
+//     link, and the remainder is added to the service times of the others.
 //   - a store, with query: client spans of a database. PostgreSQL, MySQL, Redis, MongoDB,
 //     Cassandra, memcached, ZooKeeper and etcd become products, and others a primary.
 //   - a topic: spans of producers and consumers. Each topic is a kafka, rabbitmq, sqs or queue of
@@ -53,16 +56,16 @@
 //   - CPU limit and request: cores, and autoscale.request. A limit that the traced times would
 //     nearly fill is left out.
 //   - Probes, strategy, preStop, disruption budgets and autoscalers: deploy and autoscale.
-//   - The spread over zones: sites. What nothing spreads is in the first.
+//   - The spread over zones: sites. A system without a spread rule is in the first zone.
 //   - What is exposed, or else what nobody calls: load.
 //   - Addresses in variables, arguments and ConfigMaps: calls, for a service without traces.
 //   - A route's timeout, perTryTimeout, retries and retryBudget: deadline, timeout, retry and
 //     budget of the calls to it, or of the load if the route is a gateway's. Traced retries and
-//     shorter time-outs stay.
+//     shorter timeouts stay.
 //   - loadBalancer, outlierDetection and connectionPool: balance, eject and bulkhead.
 //
-// What has no key gets a note, such as memory limits and the weights of a route. Traces and
-// manifests are merged by name, without regard to case, signs, or "service" at the end. A name with
+// Settings that nines cannot model get a note, such as memory limits and the weights of a route. Traces and
+// manifests are merged by name, without regard to case, punctuation, or "service" at the end. A name with
 // a prefix, and the only database of its product, match with a note. A service then gets no more
 // machines than the traces show. What did not match is listed, and so is what no load reaches.
 //
@@ -76,5 +79,5 @@
 //	calls to stores that one request can lead to  4,095
 //	ancestors of a span                           10,000
 //
-// A damaged line of JSON lines is named and left out. Any other damage is an error.
+// A malformed line in a JSON Lines file is reported and skipped. Any other malformed JSON is an error.
 package importer

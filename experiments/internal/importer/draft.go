@@ -14,33 +14,36 @@ import (
 	"nines/sim/words"
 )
 
-// draft writes the tree of a scenario. Comments belong to values, so they go when a correction replaces these.
+// draft builds the YAML tree of a scenario from a model. Comments are keyed by value node, so a comment disappears
+// when a correction replaces its value.
 type draft struct {
 	*model
 	comments   map[*document.Node]comment
-	sites      map[string]string // by the name of the zone
+	sites      map[string]string // the site name for each zone
 	zones      []string          // sorted
 	pools      []*pool
 	entries    []entry
 	branches   map[*callgraph.Branch]string // their names
-	nearMisses []addition                   // of the corrections, whose names are nearly those of others
+	nearMisses []addition                   // names in the corrections that look like typos
 }
 
+// comment is the YAML comment on a value. If guess is set, text says why the value had to be guessed.
 type comment struct {
 	text  string
 	guess bool
 }
 
-// entry is where the scenario has a traced entry point.
+// entry links an entry point to the load that sends its requests in the scenario.
 type entry struct {
 	*callgraph.Entry
-	load, asked string // asked is empty unless the service has endpoints
+	load, operation string // operation is the endpoint name, or "" if the service has no named endpoints
 }
 
-// keys are the entries of a map in the making.
-type keys []document.Entry
+// mapBuilder builds a YAML map that keeps its keys in insertion order.
+type mapBuilder []document.Entry
 
-func (k *keys) set(key string, value *document.Node) {
+// set adds a key, or replaces its value in place.
+func (k *mapBuilder) set(key string, value *document.Node) {
 	if i := slices.IndexFunc(*k, func(e document.Entry) bool { return e.Key.Text == key }); i >= 0 {
 		(*k)[i].Value = value
 	} else {
@@ -48,34 +51,39 @@ func (k *keys) set(key string, value *document.Node) {
 	}
 }
 
-func (k *keys) say(key, value string) { k.set(key, document.NewText(value)) }
-func (k keys) node() *document.Node   { return document.NewMap(k...) }
-func number(n int64) string           { return strconv.FormatInt(n, 10) }
+// setText sets a key to a scalar.
+func (k *mapBuilder) setText(key, value string) { k.set(key, document.NewText(value)) }
+func (k mapBuilder) node() *document.Node       { return document.NewMap(k...) }
+func formatInt(n int64) string                  { return strconv.FormatInt(n, 10) }
 
 func newDraft(m *model) *draft {
 	return &draft{model: m, comments: map[*document.Node]comment{}, sites: map[string]string{}, branches: map[*callgraph.Branch]string{}}
 }
 
-// guess returns a value that no source gives.
+// guess returns a node for a value that the input does not provide, and records the reason as its comment.
 func (d *draft) guess(value, reason string) *document.Node {
 	n := document.NewText(value)
 	d.comments[n] = comment{reason, true}
 	return n
 }
 
-// capacity is guess for a value on which the capacity depends.
-func (d *draft) capacity(value, reason string) *document.Node {
+// capacityGuess is like guess, for a value that affects capacity. It writes guess(VALUE), so that other commands
+// warn about it.
+func (d *draft) capacityGuess(value, reason string) *document.Node {
 	return d.guess("guess("+value+")", reason)
 }
 
+// explained returns a node with an explanatory comment, for a value that is not a guess.
 func (d *draft) explained(value, text string) *document.Node {
 	n := document.NewText(value)
 	d.comments[n] = comment{text, false}
 	return n
 }
 
+// scenario builds the whole tree, without corrections. It reserves names, so it must be called only once per
+// model.
 func (d *draft) scenario() *document.Node {
-	var top, systems keys
+	var top, systems mapBuilder
 	loads := d.loads()
 	if sites := d.findSites(); len(sites.Entries) > 0 {
 		top.set("sites", sites)
@@ -87,7 +95,7 @@ func (d *draft) scenario() *document.Node {
 	for _, p := range d.pools {
 		systems.set(p.name, d.pool(p))
 	}
-	for _, s := range d.fromTheOutside() {
+	for _, s := range d.inRequestOrder() {
 		systems.set(s.Name, d.system(s))
 	}
 	top.set("systems", systems.node())
@@ -96,8 +104,9 @@ func (d *draft) scenario() *document.Node {
 	return top.node()
 }
 
-// fromTheOutside returns the services in the order in which requests reach them, and then the others.
-func (d *draft) fromTheOutside() (order []*callgraph.System) {
+// inRequestOrder returns all systems in breadth-first order from the entry points, with services before stores and
+// topics.
+func (d *draft) inRequestOrder() (order []*callgraph.System) {
 	for _, e := range d.Entries {
 		order = words.Once(order, e.To.System)
 	}
@@ -115,19 +124,22 @@ func (d *draft) fromTheOutside() (order []*callgraph.System) {
 	return order
 }
 
+// links returns the `links` map. The internet latency is zero, so that simulated and traced latencies are
+// comparable.
 func (d *draft) links() *document.Node {
-	var links keys
+	var links mapBuilder
 	if d.Link.IsZero() {
 		links.set("default", d.guess(callgraph.Duration(callgraph.LinkGuessed), "no call has both its spans"))
 	} else {
-		links.say("default", d.Link.String())
+		links.setText("default", d.Link.String())
 	}
 	links.set("internet", d.explained("0s", "traces do not include the way from the users"))
 	return links.node()
 }
 
-// loads returns one for each system at which requests arrive. The busiest is called users.
-func (d *draft) loads() (loads keys) {
+// loads returns the `load` map, with one load for each system that receives external requests. The busiest is
+// named "users".
+func (d *draft) loads() (loads mapBuilder) {
 	var systems []*callgraph.System
 	for _, e := range d.Entries {
 		systems = words.Once(systems, e.To.System)
@@ -136,7 +148,7 @@ func (d *draft) loads() (loads keys) {
 		return slices.DeleteFunc(slices.Clone(d.Entries), func(e *callgraph.Entry) bool { return e.To.System != s })
 	}
 	slices.SortStableFunc(systems, func(a, b *callgraph.System) int {
-		return cmp.Or(spans.CompareBool(a.Topic, b.Topic), cmp.Compare(rateOf(at(b)...), rateOf(at(a)...))) // messages are no users
+		return cmp.Or(spans.CompareBool(a.Topic, b.Topic), cmp.Compare(rateOf(at(b)...), rateOf(at(a)...))) // topics come last
 	})
 	for i, s := range systems {
 		name := "users"
@@ -149,6 +161,7 @@ func (d *draft) loads() (loads keys) {
 	return loads
 }
 
+// rateOf returns the total requests per second of the entry points, and uses a guess for each unknown rate.
 func rateOf(entries ...*callgraph.Entry) (sum float64) {
 	for _, e := range entries {
 		sum += cmp.Or(e.Rate, callgraph.RateGuessed)
@@ -156,37 +169,41 @@ func rateOf(entries ...*callgraph.Entry) (sum float64) {
 	return sum
 }
 
+// load returns the load for entry points that all belong to one system, and records them in d.entries. Its
+// deadline is guessed as twice the slowest traced success, rounded up, and at least one second.
 func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	s, rate, traced, slowest := entries[0].To.System, rateOf(entries...), 0, 0.0
 	for _, e := range entries {
 		traced, slowest = traced+e.Requests, max(slowest, e.Slowest.Seconds())
 		if d.entries = append(d.entries, entry{e, name, ""}); hasEndpoints(s) {
-			d.entries[len(d.entries)-1].asked = e.To.Name
+			d.entries[len(d.entries)-1].operation = e.To.Name
 		}
 	}
-	var load keys
-	if load.say("calls", s.Name); traced == 0 && !d.isExposed(s) && !d.isPublished(s) {
+	var load mapBuilder
+	load.setText("calls", s.Name)
+	isGuessedEntry := traced == 0 && !d.isExposed(s) && !d.isPublished(s)
+	if isGuessedEntry {
 		load.set("calls", d.guess(s.Name, "no source shows where requests come in"))
 	}
 	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {
-	case entries[0].Rate == 0 && name != "users": // its weight beside the others is invented, which year must know
-		load.set("open", d.capacity(open, "no source tells the load"))
+	case entries[0].Rate == 0 && name != "users": // its share of all traffic is a guess, which nines year must know
+		load.set("open", d.capacityGuess(open, "no source tells the load"))
 	case entries[0].Rate == 0:
 		load.set("open", d.guess(open, "no source tells the load"))
-	case traced < tracesLeast && slices.ContainsFunc(entries, isUnscaled):
+	case traced < tracesMin && slices.ContainsFunc(entries, isUnscaled):
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")+", and without regard to sampling"))
 	case slices.ContainsFunc(entries, isUnscaled):
 		load.set("open", d.guess(open, "the spans state no sampling; if 10% were sampled, it is ten times this"))
-	case traced < tracesLeast:
+	case traced < tracesMin:
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")))
 	default:
-		load.say("open", open)
+		load.setText("open", open)
 	}
 	if hasEndpoints(s) {
 		load.set("asks", shares(entries))
 	} else if s.Kind == callgraph.Service && !d.untraced[s] {
-		if load.say("reads", "100%"); entries[0].To.Write {
-			load.say("reads", "0%")
+		if load.setText("reads", "100%"); entries[0].To.Write {
+			load.setText("reads", "0%")
 		}
 	}
 	load.set("deadline", d.guess(strconv.FormatFloat(roundUp(max(1, 2*slowest)), 'f', -1, 64)+"s", "no source tells how long users wait"))
@@ -203,7 +220,7 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	return load.node()
 }
 
-// shares returns those of some entries, of which the first is the busiest.
+// shares returns each entry point's percentage of their total rate. The first must be the busiest.
 func shares(entries []*callgraph.Entry) *document.Node {
 	var names []string
 	var parts []float64
@@ -226,12 +243,16 @@ func roundUp(x float64) float64 {
 	}
 }
 
-// measure lets a run take about a second.
+// measure returns the `measure` map, with a simulated duration chosen so that a run takes about a second.
 func (d *draft) measure() *document.Node {
-	const callsMost, requestsLeast = 200_000, 500
-	seconds := min(max(60, requestsLeast/rateOf(d.Entries...)), 3600, math.Ceil(callsMost/d.Requests()))
-	var measure keys
-	measure.say("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, 0.2)))
+	const (
+		callsMax               = 200_000 // bounds the cost of a run, and overrides the other limits
+		requestsMin            = 500     // enough for a rough p99
+		secondsMin, secondsMax = 60, 3600
+	)
+	seconds := min(max(secondsMin, requestsMin/rateOf(d.Entries...)), secondsMax, math.Ceil(callsMax/d.Requests()))
+	var measure mapBuilder
+	measure.setText("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, 0.2)))
 	if d.Traces == 0 && len(d.Entries) > 1 { // the default report has each load that the corrections leave
 		return measure.node()
 	}
@@ -243,7 +264,7 @@ func (d *draft) measure() *document.Node {
 	return measure.node()
 }
 
-// guessesIn returns the guesses that a tree still has.
+// guessesIn returns the guesses in the subtree n at path that no correction has replaced.
 func (d *draft) guessesIn(n *document.Node, path ...string) []Guess {
 	all := []Guess{}
 	if c := d.comments[n]; c.guess {

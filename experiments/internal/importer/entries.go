@@ -14,6 +14,7 @@ import (
 // frontName matches the usual names of the service that users see.
 var frontName = regexp.MustCompile(`(^|[-_])(front|frontend|web|webapp|www|ui|client|gateway|nginx|proxy)($|[-_])`)
 
+// role returns the role of a system's workload. A system known only from traces is a server.
 func (m *model) role(s *callgraph.System) workload.Role {
 	if w := m.workloads[s]; w != nil {
 		return w.Role
@@ -26,12 +27,14 @@ func (m *model) serves(s *callgraph.System) bool {
 	return s.Kind == callgraph.Service && (m.role(s) == workload.Server || m.role(s) == workload.Proxy)
 }
 
-// isExposed tells whether the files show that users call a service.
+// isExposed reports whether s is a service that the files expose to users, or that a load generator calls.
 func (m *model) isExposed(s *callgraph.System) bool {
 	w := m.workloads[s]
-	return w != nil && s.Kind == callgraph.Service && !w.Role.IsAuxiliary() && (w.Exposed || m.played[w.Name])
+	return w != nil && s.Kind == callgraph.Service && !w.Role.IsAuxiliary() && (w.Exposed || m.loadTested[w.Name])
 }
 
+// isPublished reports whether s is an application service with a published port. That is weaker evidence of an
+// entry point than isExposed.
 func (m *model) isPublished(s *callgraph.System) bool {
 	return m.workloads[s] != nil && m.workloads[s].Published && m.serves(s) && !m.isBacking(s)
 }
@@ -40,12 +43,15 @@ func (m *model) isBacking(s *callgraph.System) bool {
 	return m.workloads[s] != nil && m.workloads[s].IsBacking()
 }
 
-// compareAsEntries puts first the system at which users most likely arrive.
+// compareAsEntries orders systems by how likely they are to be an entry point, the likeliest first. The signs are
+// listed from strongest to weakest, and the first that differs decides.
 func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	for _, sign := range []func(*callgraph.System) bool{
 		m.isExposed, m.isPublished, m.serves,
 		func(s *callgraph.System) bool { return !m.isBacking(s) },
-		func(s *callgraph.System) bool { return len(m.stated(s)) > 0 || frontName.MatchString(s.Name) },
+		func(s *callgraph.System) bool {
+			return len(m.configuredCallees(s)) > 0 || frontName.MatchString(s.Name)
+		},
 		func(s *callgraph.System) bool { return m.role(s) == workload.Proxy },
 		func(s *callgraph.System) bool { return frontName.MatchString(s.Name) },
 		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
@@ -57,7 +63,7 @@ func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	return 0
 }
 
-// roots returns those of some systems to which none of the others leads.
+// roots returns the given systems that none of the others calls, directly or transitively.
 func roots(among []*callgraph.System) []*callgraph.System {
 	behind := map[*callgraph.System]bool{}
 	for _, s := range among {
@@ -65,23 +71,25 @@ func roots(among []*callgraph.System) []*callgraph.System {
 			leadsTo(to, nil, behind)
 		}
 	}
-	return only(among, func(s *callgraph.System) bool { return !behind[s] })
+	return filter(among, func(s *callgraph.System) bool { return !behind[s] })
 }
 
-func only(systems []*callgraph.System, fits func(*callgraph.System) bool) []*callgraph.System {
+// filter returns a new slice of the systems for which fits is true.
+func filter(systems []*callgraph.System, fits func(*callgraph.System) bool) []*callgraph.System {
 	return slices.DeleteFunc(slices.Clone(systems), func(s *callgraph.System) bool { return !fits(s) })
 }
 
-// guessEntries takes the services that are exposed. A published port counts only where no other
-// entry leads, because Compose files publish many for debugging. Without either it takes what nobody calls.
+// guessEntries chooses the entry points when no trace shows any. It takes the exposed services, and those with a
+// published port that no other entry point reaches (Compose files often publish ports only for debugging). If
+// there are none, it falls back to services without callers, and finally to the stores themselves.
 func (m *model) guessEntries() {
-	outermost := roots(only(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || m.isPublished(s) }))
-	entries := only(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || slices.Contains(outermost, s) })
+	outermost := roots(filter(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || m.isPublished(s) }))
+	entries := filter(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || slices.Contains(outermost, s) })
 	uncalled := roots(m.Systems)
 	for _, otherwise := range [][]*callgraph.System{
-		m.withoutConsumers(only(uncalled, m.serves)),
-		only(uncalled, func(s *callgraph.System) bool { return s.Kind == callgraph.Service }),
-		only(m.Systems, func(s *callgraph.System) bool { return !m.isCoordinator(s) }),
+		m.withoutConsumers(filter(uncalled, m.serves)),
+		filter(uncalled, func(s *callgraph.System) bool { return s.Kind == callgraph.Service }),
+		filter(m.Systems, func(s *callgraph.System) bool { return !m.isCoordinator(s) }),
 	} {
 		if len(entries) == 0 {
 			entries = otherwise
@@ -95,22 +103,24 @@ func (m *model) guessEntries() {
 	}
 }
 
-// loadSuffix follows the name of its system in that of each load but the first.
+// loadSuffix is appended to a system's name to name its load. The first load is named just "users".
 const loadSuffix = "-users"
 
-// withCorrectedLoads adds the entries whose loads the corrections name. None of them can be the first, whose load is users.
+// withCorrectedLoads returns entries plus the systems whose loads (NAME-users) the corrections refer to. It puts
+// another system first if it can, because the first load is named "users" and would not match such a correction.
 func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all []*callgraph.System) {
 	isNamed := func(s *callgraph.System) bool { return m.corrected.namesLoadOf(s.Name) }
 	others := slices.DeleteFunc(slices.Concat(entries, uncalled), isNamed)
-	for _, s := range slices.Concat(others[:min(1, len(others))], entries, only(m.Systems, isNamed)) {
+	for _, s := range slices.Concat(others[:min(1, len(others))], entries, filter(m.Systems, isNamed)) {
 		all = words.Once(all, s)
 	}
 	return all
 }
 
-// namesAllLoads tells that the corrections leave no service of the application for the load users.
-// Then they were written for a scenario in which that load calls a tool.
-func (c corrected) namesAllLoads(all []workload.Workload) bool {
+// namesAllLoads reports whether the corrections refer to the load of every possible entry point as NAME-users.
+// They were then written for a scenario in which the load "users" calls an auxiliary tool, so the tools must be
+// kept.
+func (c correctionList) namesAllLoads(all []workload.Workload) bool {
 	services := slices.DeleteFunc(slices.Clone(all), func(w workload.Workload) bool { return w.Product != "" || w.Role.IsAuxiliary() })
 	entries := slices.DeleteFunc(slices.Clone(services), func(w workload.Workload) bool {
 		return !w.Exposed && slices.ContainsFunc(services, func(caller workload.Workload) bool { return slices.Contains(caller.Calls, w.Name) })
@@ -118,7 +128,8 @@ func (c corrected) namesAllLoads(all []workload.Workload) bool {
 	return len(entries) > 0 && !slices.ContainsFunc(entries, func(w workload.Workload) bool { return !c.namesLoadOf(w.Name) })
 }
 
-// withoutConsumers leaves out the services that can get their work from a broker. Each broker keeps one that publishes.
+// withoutConsumers removes the likely message consumers from a list of candidate entry points. A service is
+// removed only if a kept service already reaches one of its brokers, so the broker still has a producer.
 func (m *model) withoutConsumers(services []*callgraph.System) (kept []*callgraph.System) {
 	behind := map[*callgraph.System]bool{}
 	isFed := func(to *callgraph.System) bool { return to.Topic && behind[to] }

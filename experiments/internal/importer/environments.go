@@ -17,18 +17,20 @@ import (
 
 const howToChoose = "Choose one with --environment NAME."
 
-// selection is what an import takes of its sources: the traces and the workloads of one environment.
+// selection is the part of the input that is imported: the traces and workloads of one environment.
 type selection struct {
 	sources   *input.Sources
 	traced    []spans.Span
 	workloads []workload.Workload
-	choices   []input.Choice
-	gaps      []input.Gap
+	choices   []input.Choice // tell the user what was selected, and the alternatives
+	gaps      []input.Gap    // parts of the input that were not read
 
 	traceNotes, workloadNotes []string
 }
 
-func selectEnvironment(sources *input.Sources, wanted string, c corrected) (*selection, error) {
+// selectEnvironment selects the traces and workloads of the wanted environment, or of the default one if wanted is
+// "". It returns an error if nothing in the input belongs to the wanted environment.
+func selectEnvironment(sources *input.Sources, wanted string, c correctionList) (*selection, error) {
 	all, spanNotes := sources.Spans.Spans()
 	traces, err := spans.OneEnvironment(all, wanted)
 	if err != nil {
@@ -37,7 +39,8 @@ func selectEnvironment(sources *input.Sources, wanted string, c corrected) (*sel
 	s := &selection{sources: sources, traced: traces.Spans, choices: slices.Clip(sources.Choices), gaps: sources.Gaps}
 	s.traceNotes = slices.Concat(traces.Notes, spanNotes)
 	s.workloads, s.workloadNotes = sources.Workloads()
-	if wanted != "" && traces.Name == "" && !sources.HasEnvironment {
+	mustBeNamespace := wanted != "" && traces.Name == "" && !sources.HasEnvironment
+	if mustBeNamespace {
 		if err := checkNamespace(wanted, s.workloads); err != nil {
 			return nil, err
 		}
@@ -49,21 +52,25 @@ func selectEnvironment(sources *input.Sources, wanted string, c corrected) (*sel
 	return s, nil
 }
 
-func (s *selection) chooseNamespaces(wanted, traced string, c corrected) {
+// chooseNamespaces restricts the Kubernetes workloads to the wanted environment, or else to the traced or default
+// one. If the user chose none and the corrections refer to a system that would be excluded, it keeps all
+// environments.
+func (s *selection) chooseNamespaces(wanted, traced string, c correctionList) {
 	choice := environments.Choose(s.workloads, environments.Wish{Name: cmp.Or(wanted, traced), Traced: s.tracedNamespaces()})
 	if choice.Left == nil {
 		return
 	}
 	if name := s.neededByCorrections(choice, c); name != "" && wanted == "" {
 		both := slices.Concat(choice.Taken, choice.Left)
-		s.tell("The manifests have the environments %s. All are taken, because the corrections name %s. "+howToChoose,
+		s.reportChoice("The manifests have the environments %s. All are taken, because the corrections name %s. "+howToChoose,
 			words.Some(both, namesShown), name)
 	} else {
 		s.keep(choice)
 	}
 }
 
-// checkNamespace refuses an environment that no workload is in, because a misspelt one would give production.
+// checkNamespace returns an error if no workload is in the wanted environment. Otherwise a typo would silently
+// select production.
 func checkNamespace(wanted string, workloads []workload.Workload) error {
 	known, groups := map[string]bool{}, environments.GroupsOf(workloads)
 	for _, w := range workloads {
@@ -78,6 +85,7 @@ func checkNamespace(wanted string, workloads []workload.Workload) error {
 		"if it has files of its own, import those", wanted, names)
 }
 
+// tracedNamespaces returns the namespaces, or environment groups, of the services that have spans.
 func (s *selection) tracedNamespaces() map[string]bool {
 	all, groups := map[string]bool{}, environments.GroupsOf(s.workloads)
 	for i := range s.traced {
@@ -87,14 +95,17 @@ func (s *selection) tracedNamespaces() map[string]bool {
 	return all
 }
 
-func (s *selection) tell(format string, args ...any) {
+// reportChoice adds a sentence about the selection to the report.
+func (s *selection) reportChoice(format string, args ...any) {
 	s.choices = append(s.choices, input.Choice{Text: fmt.Sprintf(format, args...)})
 }
 
+// keep restricts the workloads to the chosen environment and tells the user. Without traces, it records a gap if
+// some stores exist only in the excluded environments.
 func (s *selection) keep(choice environments.Choice) {
 	all := s.workloads
 	s.workloads, s.workloadNotes = s.sources.Manifests.WorkloadsIn(choice)
-	s.tell("Of the environments in the manifests, the import takes %s, and not %s. "+howToChoose,
+	s.reportChoice("Of the environments in the manifests, the import takes %s, and not %s. "+howToChoose,
 		words.Some(choice.Taken, namesShown), words.Some(choice.Left, namesShown))
 	var called []string
 	for _, w := range s.workloads {
@@ -103,7 +114,7 @@ func (s *selection) keep(choice environments.Choice) {
 		}
 	}
 	if called != nil {
-		s.tell("Kept of another environment, because a call leads there: %s.", words.Some(called, namesShown))
+		s.reportChoice("Kept of another environment, because a call leads there: %s.", words.Some(called, namesShown))
 	}
 	if gap, found := input.StoresOnlyIn(all, s.workloads); found && len(s.traced) == 0 {
 		gap.Name = "other-environment"
@@ -111,9 +122,9 @@ func (s *selection) keep(choice environments.Choice) {
 	}
 }
 
-// neededByCorrections returns a name that they use and that only a scenario of all environments has, or "".
-// Such corrections were written for that scenario, and would fail or change their meaning with another.
-func (s *selection) neededByCorrections(choice environments.Choice, c corrected) string {
+// neededByCorrections returns a name that the corrections use and that choice would remove from the scenario, or
+// "". Such corrections were written for an import of all environments, and would otherwise fail or change meaning.
+func (s *selection) neededByCorrections(choice environments.Choice, c correctionList) string {
 	if c == nil || len(s.workloads) > callgraph.SystemsMax {
 		return ""
 	}
@@ -126,11 +137,12 @@ func (s *selection) neededByCorrections(choice environments.Choice, c corrected)
 	return ""
 }
 
-// names returns those of the systems, loads and sites that corrections could refer to after a choice.
+// names returns the names of the systems, loads and sites that corrections could refer to under choice. It drafts
+// a throwaway scenario to find them.
 func (s *selection) names(choice environments.Choice) callgraph.Names {
 	graph, err := s.graph(nil)
 	if err != nil {
-		return nil // the import ends with it
+		return nil // New reports the same error later
 	}
 	workloads, _ := s.sources.Manifests.WorkloadsIn(choice)
 	d := newDraft(merge(graph, slices.Clone(workloads), nil))
@@ -154,15 +166,17 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 	return d.names
 }
 
-func (s *selection) graph(c corrected) (*callgraph.Graph, error) {
+// graph infers the call graph of the selected spans. It is empty if there are none.
+func (s *selection) graph(c correctionList) (*callgraph.Graph, error) {
 	if len(s.traced) == 0 {
 		return new(callgraph.Graph), nil
 	}
 	return c.infer(s.traced)
 }
 
-// words returns all that could be names, also within lists and expressions such as each(web).
-func (c corrected) words() (all []string) {
+// words returns every word in the corrections that could be a name, including those in lists and in expressions
+// such as each(web).
+func (c correctionList) words() (all []string) {
 	for _, one := range c {
 		all = append(all, one.path...)
 		if one.path[len(one.path)-1] != "kind" {

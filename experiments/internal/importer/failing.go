@@ -10,16 +10,17 @@ import (
 // The shares of a load's requests that may fail in a run without faults before there is a warning.
 const (
 	guessedFailuresMax = 0.01
-	tracedFailuresMax  = 0.5 // below it, the fit tells whether the traces have as many
+	tracedFailuresMax  = 0.5 // lower error rates may be real, and Fit compares them with the traces
 )
 
 func yieldOf(load string) string { return "yield(" + load + ")" }
 
-// warnOfFailures tells of a load that does not work even without a fault, or that the run has not tried.
+// warnOfFailures adds a warning if too many requests of a load failed in the fault-free run, or if an untraced
+// load sent none.
 func (out *Import) warnOfFailures(load string, yield experiments.Quantity) {
 	isTraced := slices.ContainsFunc(out.entries, func(e entry) bool { return e.load == load && e.Requests > 0 })
 	if yield.Den == 0 {
-		if !isTraced { // or its fit is undecided
+		if !isTraced { // for a traced load, the fit already says "undecided"
 			out.Warnings = append(out.Warnings, fmt.Sprintf("%s sent no request in the trial run: use nines run to see whether its requests succeed", load))
 		}
 		return

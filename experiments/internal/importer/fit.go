@@ -18,19 +18,20 @@ import (
 	"nines/sim/words"
 )
 
-// How far the simulation may be from the traces, and how many traces show that.
+// The tolerances for comparing the simulation with the traces, and the sample sizes that a comparison needs.
 const (
 	RateWithin   = 0.05
 	P50Within    = 0.10
 	P99Within    = 0.25
-	ErrorsWithin = 0.001 // and three standard errors
+	ErrorsWithin = 0.001 // absolute, in addition to sampling noise; the others are relative
 
-	tracesLeast = 20
-	tailLeast   = 100 // traces that have a p99
-	entriesMax  = 50
+	noiseSigmas   = 3   // standard errors that are attributed to sampling noise
+	tracesMin     = 20  // requests needed to compare an entry point
+	tailTracesMin = 100 // requests needed to compare its p99
+	entriesMax    = 50  // entry points compared, because a scenario has a limit on its measures
 )
 
-// Fit holds one entry point of the traces against a run without faults.
+// Fit compares the traces of one entry point with a fault-free simulation.
 type Fit struct {
 	Load      string  `json:"load"`
 	System    string  `json:"system"`
@@ -43,7 +44,8 @@ type Fit struct {
 	Misses []string `json:"misses,omitempty"` // the numbers that differ, such as "p99"
 }
 
-// Numbers are those of an entry point. Times are in seconds and of the successes. nil is not known.
+// Numbers holds the statistics of an entry point. Latencies are in seconds, over successful requests. nil means
+// unknown.
 type Numbers struct {
 	Rate   *float64 `json:"rate"`
 	Errors *float64 `json:"errors"`
@@ -54,16 +56,17 @@ type Numbers struct {
 // The values of Fit.Status.
 const Fits, Differs, Undecided = "fits", "differs", "undecided"
 
-// Check runs the scenario as the traces saw the system, without faults or variants, and sets Fit.
+// Check simulates the scenario once, without faults or variants, and stores the comparison with the traces in
+// out.Fit. It also warns about loads whose requests fail. It returns an error if the scenario cannot be run.
 func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
-	if out.wrong != nil {
-		return out.wrong
+	if out.invalid != nil {
+		return out.invalid
 	}
 	kept := []string{"sites", "links", "clocks", "systems", "load", "products", "files"}
-	tree := keys(slices.DeleteFunc(slices.Clone(out.file.Tree.Entries), func(e document.Entry) bool { return !slices.Contains(kept, e.Key.Text) }))
+	tree := mapBuilder(slices.DeleteFunc(slices.Clone(out.file.Tree.Entries), func(e document.Entry) bool { return !slices.Contains(kept, e.Key.Text) }))
 	entries := slices.DeleteFunc(slices.Clone(out.entries), func(e entry) bool {
 		load := tree.node().Get("load").Get(e.load)
-		return load == nil || e.asked != "" && load.Get("asks").Get(e.asked) == nil
+		return load == nil || e.operation != "" && load.Get("asks").Get(e.operation) == nil
 	})
 	if len(entries) > entriesMax {
 		out.Notes, entries = append(out.Notes, fmt.Sprintf("Only %d of the %d entry points are compared.", entriesMax, len(entries))), entries[:entriesMax]
@@ -72,7 +75,7 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if len(loads) == 0 {
 		return nil
 	}
-	loads = loads[:min(len(loads), entriesMax)] // with three measures for each entry, a scenario takes no more
+	loads = loads[:min(len(loads), entriesMax)]
 	var measures []string
 	var rate float64
 	for _, e := range entries {
@@ -87,8 +90,8 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 		report = append(report, document.NewText(text))
 	}
 	length := out.length(cmp.Or(rate, callgraph.RateGuessed))
-	var measure keys
-	measure.say("to", sim.FormatDuration(length))
+	var measure mapBuilder
+	measure.setText("to", sim.FormatDuration(length))
 	measure.set("report", document.NewList(report...))
 	tree.set("measure", measure.node())
 	file, err := decode.Tree(out.file.Name, tree.node(), reg)
@@ -115,56 +118,64 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	return nil
 }
 
-// length returns that of a run which has enough requests, and takes a few seconds at most.
+// length returns the simulated duration for Check at the given request rate: long enough for a good sample, but
+// costing at most a few seconds of real time.
 func (out *Import) length(rate float64) time.Duration {
-	const requestsWanted, callsMost = 20_000, 400_000
-	longest := min(max(3600, 200/rate), 86400) // idle products cost events too
-	if out.Traces == 0 {                       // there is only to see whether it works
-		longest = 20
+	const requestsWanted, callsMax = 20_000, 400_000
+	// Even idle systems generate events, so simulate more than an hour only to collect a minimal sample.
+	const hour, day, requestsMin, smokeTestSeconds = 3600, 86400, 200, 20
+	longest := min(max(hour, requestsMin/rate), day)
+	if out.Traces == 0 { // there is nothing to compare, so only check that requests succeed
+		longest = smokeTestSeconds
 	}
-	// Guessed calls can multiply until callsMost leaves no time for one request. They are made
+	// Guessed calls can multiply until callsMax leaves no time for one request. They are made
 	// one after another, so the simulated time bounds what they really cost.
 	shortest := time.Millisecond
 	if slices.ContainsFunc(out.entries, func(e entry) bool { return e.Requests == 0 }) {
-		shortest = tracesLeast * time.Second / callgraph.RateGuessed
+		shortest = tracesMin * time.Second / callgraph.RateGuessed
 	}
-	return max(shortest, time.Duration(1e9*min(requestsWanted/rate, callsMost/out.calls, longest)).Round(time.Millisecond))
+	return max(shortest, time.Duration(1e9*min(requestsWanted/rate, callsMax/out.calls, longest)).Round(time.Millisecond))
 }
 
+// measures returns the expressions for the availability, p50 and p99 of the entry point, in that order.
 func (e entry) measures() []string {
-	asked := strings.TrimSuffix(", "+e.asked, ", ")
-	return []string{"yield(" + e.load + asked + ")", "latency(" + e.load + ", p50" + asked + ")", "latency(" + e.load + ", p99" + asked + ")"}
+	operation := strings.TrimSuffix(", "+e.operation, ", ")
+	return []string{"yield(" + e.load + operation + ")", "latency(" + e.load + ", p50" + operation + ")", "latency(" + e.load + ", p99" + operation + ")"}
 }
 
-func known(value float64, is bool) *float64 {
-	if !is {
+// optional returns a pointer to value if isKnown, and otherwise nil.
+func optional(value float64, isKnown bool) *float64 {
+	if !isKnown {
 		return nil
 	}
 	return &value
 }
 
+// fit compares the traced rate, error rate and latencies of e with the results of a simulation of the given
+// length. The status is Undecided if either side has too few requests.
 func (e entry) fit(length time.Duration, yield, p50, p99 experiments.Quantity) Fit {
 	offered, timed := float64(yield.Den), !e.To.System.Topic
-	f := Fit{Load: e.load, System: e.To.System.Name, Endpoint: e.asked, Requests: e.Requests, Status: Undecided}
+	f := Fit{Load: e.load, System: e.To.System.Name, Endpoint: e.operation, Requests: e.Requests, Status: Undecided}
 	f.Traced = Numbers{
-		known(e.Rate, e.Rate > 0), known(e.Errors, timed),
-		known(e.P50.Seconds(), e.P50 > 0), known(e.P99.Seconds(), e.P99 > 0 && e.Requests >= tailLeast),
+		optional(e.Rate, e.Rate > 0), optional(e.Errors, timed),
+		optional(e.P50.Seconds(), e.P50 > 0), optional(e.P99.Seconds(), e.P99 > 0 && e.Requests >= tailTracesMin),
 	}
 	f.Simulated = Numbers{
-		known(offered/length.Seconds(), true), known(1-float64(yield.Num)/offered, offered > 0),
-		known(float64(p50.Num)/1e9, p50.Defined() && timed), known(float64(p99.Num)/1e9, p99.Defined() && timed),
+		optional(offered/length.Seconds(), true), optional(1-float64(yield.Num)/offered, offered > 0),
+		optional(float64(p50.Num)/1e9, p50.Defined() && timed), optional(float64(p99.Num)/1e9, p99.Defined() && timed),
 	}
-	if e.Requests < tracesLeast || offered < tracesLeast {
+	if e.Requests < tracesMin || offered < tracesMin {
 		return f
 	}
+	// The pooled error rate gives the standard error of the difference between two proportions.
 	errors := (e.Errors*float64(e.Requests) + offered - float64(yield.Num)) / (float64(e.Requests) + offered)
-	spread := 3 * math.Sqrt(errors*(1-errors)*(1/float64(e.Requests)+1/offered))
+	spread := noiseSigmas * math.Sqrt(errors*(1-errors)*(1/float64(e.Requests)+1/offered))
 	for _, c := range []struct {
 		name              string
 		traced, simulated *float64
 		within            float64
 	}{
-		{"rate", f.Traced.Rate, f.Simulated.Rate, e.Rate * max(RateWithin, 3/math.Sqrt(offered))},
+		{"rate", f.Traced.Rate, f.Simulated.Rate, e.Rate * max(RateWithin, noiseSigmas/math.Sqrt(offered))},
 		{"errors", f.Traced.Errors, f.Simulated.Errors, ErrorsWithin + spread},
 		{"p50", f.Traced.P50, f.Simulated.P50, e.P50.Seconds() * P50Within},
 		{"p99", f.Traced.P99, f.Simulated.P99, e.P99.Seconds() * P99Within},

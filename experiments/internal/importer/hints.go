@@ -15,8 +15,8 @@ import (
 	"nines/sim/words"
 )
 
-// withHints adds to the errors of corrections what the import has made of the names in their lines.
-// They may have been right for an earlier import.
+// withHints adds hints to the errors that corrections cause, explaining how the import classified the systems and
+// zones involved. The corrections may have been valid for an earlier import. drafted is the uncorrected tree.
 func (d *draft) withHints(err error, drafted *document.Node) error {
 	placed, ok := errors.AsType[*document.Errors](err)
 	if !ok {
@@ -33,7 +33,8 @@ func (d *draft) withHints(err error, drafted *document.Node) error {
 	return err
 }
 
-// hintOfKind is for a store that the corrections take for a service.
+// hintOfKind returns a hint if the error comes from treating s as a service when it was imported as a store, and
+// otherwise "".
 func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
 	if s.Kind == callgraph.Service || !d.untraced[s] {
 		return ""
@@ -51,7 +52,8 @@ func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
 
 var machineName = regexp.MustCompile(`^([\w-]+)\.\d+$`)
 
-// hintOfMachines is for a machine that a system does not have.
+// hintOfMachines returns a hint if name, which caused an error, has the form of a machine of s, such as db.3, and
+// otherwise "".
 func hintOfMachines(name string, s *callgraph.System, drafted *document.Node) string {
 	if found := machineName.FindStringSubmatch(name); found == nil || found[1] != s.Name {
 		return ""
@@ -64,14 +66,16 @@ func hintOfMachines(name string, s *callgraph.System, drafted *document.Node) st
 	return fmt.Sprintf("the import counts only the machines of %[1]s %[2]s: if there are more, set systems.%[1]s.%[3]s", s.Name, counted, key)
 }
 
-// hintOfZones is for a guessed zone that has given way to a real one.
+// hintOfZones returns a hint if the error refers to a placeholder zone that real zone names have replaced, and
+// otherwise "".
 func (d *draft) hintOfZones(cause mistake.Error) string {
 	var sites []string
 	for _, zone := range d.zones {
 		sites = append(sites, d.sites[zone])
 	}
 	for _, name := range namePattern.FindAllString(cmp.Or(cause.Name, cause.Value), -1) {
-		if sites != nil && !slices.Contains(sites, name) && slices.Contains(guessedZones, name) {
+		isStalePlaceholder := !slices.Contains(sites, name) && slices.Contains(guessedZones, name)
+		if sites != nil && isStalePlaceholder {
 			return name + " only stands in for a zone that no source names, and the sites are now " + words.List(sites, "and")
 		}
 	}

@@ -17,16 +17,16 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
-// Options say what besides the sources goes into a scenario.
+// Options configures an import.
 type Options struct {
 	Registry    *experiments.Registry
-	Corrections *document.Node // laid over the scenario; may be nil
-	Name        string         // of the scenario in errors
+	Corrections *document.Node // the user's overrides; may be nil
+	Name        string         // what error messages call the scenario
 	Folder      fs.FS          // has the files of recorded values that the corrections name; may be nil
 	Environment string         // whose traces and namespaces are taken; empty: production, or else the busiest
 }
 
-// Import is a scenario with all that is known about it.
+// Import is the result of an import: the scenario text, and the data for the report.
 type Import struct {
 	Scenario string   `json:"scenario"`
 	Traces   int      `json:"traces"`
@@ -44,13 +44,13 @@ type Import struct {
 	// Warnings are those that each command gives for the scenario, except those that repeat Guesses and Notes.
 	Warnings []string `json:"warnings,omitempty"`
 
-	wrong   error // why nines refuses the scenario, which Check returns
+	invalid error // the validation error of the scenario, which Check returns
 	file    *experiments.File
 	entries []entry
-	calls   float64 // a second, in the whole scenario
+	calls   float64 // requests per second, summed over all endpoints
 }
 
-// System is one that the sources have.
+// System describes an imported system, and which inputs it was found in.
 type System struct {
 	Name      string `json:"name"`
 	Kind      string `json:"kind"`
@@ -70,8 +70,9 @@ type Guess struct {
 	Reason string `json:"reason"`
 }
 
-// New makes the scenario. All its errors are about the input. A system that is beyond the limits of a
-// scenario still gets its text, because the user can shorten that.
+// New builds a scenario from the sources. Every error that it returns is caused by the input. Without corrections,
+// a scenario that fails validation is still returned, so that the user can edit it; [Import.Check] reports the
+// error.
 func New(sources *input.Sources, o Options) (*Import, error) {
 	corrections := listCorrections(o.Corrections)
 	taken, err := selectEnvironment(sources, o.Environment, corrections)
@@ -103,13 +104,15 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	tree = d.listMissingCalls(drafted, tree)
 	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
-	if o.Corrections != nil { // which is not written if it is wrong, so errors must not name its file
+	if o.Corrections != nil { // an invalid corrected scenario is never written, so errors must not name the output file
 		o.Name = "the corrected scenario"
 	}
-	if out.file, out.wrong = decode.FileIn(o.Folder, o.Name, []byte(out.Scenario), nil, o.Registry); out.wrong != nil && o.Corrections != nil {
-		return nil, d.withHints(d.blame(tree, o, out.wrong), drafted)
+	if out.file, out.invalid = decode.FileIn(o.Folder, o.Name, []byte(out.Scenario), nil, o.Registry); out.invalid != nil && o.Corrections != nil {
+		return nil, d.withHints(d.locateErrors(tree, o, out.invalid), drafted)
 	}
-	out.Notes, out.Guesses, out.Unknown = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...), d.guessesIn(tree), m.unknown()
+	out.Notes = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...)
+	out.Guesses = d.guessesIn(tree)
+	out.Unknown = m.unknown()
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.calls = d.entries, m.Requests()
 	if out.file != nil {
@@ -141,12 +144,12 @@ func (out *Import) describe(m *model, kept *document.Node) {
 	}
 }
 
-// callees returns the systems that one calls, by name.
+// callees returns the distinct systems that s calls or delivers messages to, sorted by name.
 func callees(s *callgraph.System) []*callgraph.System {
 	return slices.Compact(slices.SortedFunc(calledBy(s), byName))
 }
 
-// calledBy is callees in any order, and with repeats.
+// calledBy yields the same systems as callees, but unsorted and with duplicates, which is cheaper.
 func calledBy(s *callgraph.System) iter.Seq[*callgraph.System] {
 	return func(yield func(*callgraph.System) bool) {
 		for _, e := range s.Endpoints {

@@ -10,33 +10,42 @@ import (
 	"nines/sim/words"
 )
 
-// model is the graph of the traces, with the systems that only manifests have.
+// model is the call graph from the traces, merged with the workloads from manifests or Compose files.
 type model struct {
 	*callgraph.Graph
 	workloads map[*callgraph.System]*workload.Workload
-	untraced  map[*callgraph.System]bool   // only manifests have it
-	assumed   map[*callgraph.System]string // the workload of a system, if the match is not sure
-	names     callgraph.Names              // of systems, loads and sites
+	untraced  map[*callgraph.System]bool   // systems that appear in no trace, not even as a callee (unlike System.Untraced)
+	assumed   map[*callgraph.System]string // for an uncertain match, the workload and its namespace, as shown to the user
+	names     callgraph.Names              // the names in use for systems, loads and sites
 	notes     []string
 
-	systems   map[string]*callgraph.System // by the name of the workload
-	outside   map[*callgraph.System]string // the setting with the address of a store that no file describes
-	played    map[string]bool              // the workloads that a load generator calls
-	circular  []string                     // the calls that are left out
-	handovers []handover
-	gaps      []gap
-	corrected corrected
+	systems    map[string]*callgraph.System // by the name of the workload
+	outside    map[*callgraph.System]string // the setting with the address of a store that no file describes
+	loadTested map[string]bool              // the workloads that a load generator calls
+	circular   []string                     // describes the calls that were dropped to avoid cycles
+	jobQueues  []jobQueue
+	gaps       []gap
+	corrected  correctionList
 }
 
 func (m *model) note(format string, args ...any) {
 	m.notes = words.Once(m.notes, fmt.Sprintf(format, args...))
 }
 
-// merge joins workloads and traced systems by their names. A system keeps the name that the
-// traces give it, so that corrections still apply when manifests are added.
-func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *model {
-	m := &model{Graph: g, workloads: map[*callgraph.System]*workload.Workload{}, untraced: map[*callgraph.System]bool{}, names: callgraph.Reserved()}
-	m.assumed, m.outside, m.played, m.corrected = map[*callgraph.System]string{}, map[*callgraph.System]string{}, map[string]bool{}, c
+// merge extends g with the workloads. It matches them to traced systems by name, adds the unmatched ones, guesses
+// their calls and entry points, and records the gaps. A matched system keeps its traced name, so that corrections
+// still apply when manifests are added.
+func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) *model {
+	m := &model{
+		Graph:      g,
+		workloads:  map[*callgraph.System]*workload.Workload{},
+		untraced:   map[*callgraph.System]bool{},
+		assumed:    map[*callgraph.System]string{},
+		names:      callgraph.Reserved(),
+		outside:    map[*callgraph.System]string{},
+		loadTested: map[string]bool{},
+		corrected:  c,
+	}
 	for i := range workloads {
 		c.overrule(&workloads[i])
 	}
@@ -83,23 +92,26 @@ var auxiliaries = map[workload.Role]string{
 	workload.Generator: "load generator", workload.Job: "job", workload.Tool: "admin tool", workload.Telemetry: "telemetry",
 }
 
-// unmatched returns the workloads that no trace shows, without those on which no request depends.
+// unmatched returns the workloads that match no traced system and must be added to the scenario. Auxiliary
+// programs, such as admin tools, are excluded unless the corrections need them or there is nothing else. It also
+// records the targets of load generators.
 func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
 	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
 	hasService := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() && w.Product == "" })
 	lacksUsers := m.Traces == 0 && m.corrected.namesAllLoads(workloads)
+	dropsAuxiliaries := hasApplication && !lacksUsers
 	var left []string
 	for i := range workloads {
 		w := &workloads[i]
 		for _, name := range w.Calls {
-			m.played[name] = m.played[name] || w.Role == workload.Generator
+			m.loadTested[name] = m.loadTested[name] || w.Role == workload.Generator
 		}
 		if w.Role == workload.Telemetry && !hasService { // then it is the application
 			w.Role = workload.Server
 		}
 		switch {
 		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrected.names(w):
-		case w.Role.IsAuxiliary() && hasApplication && !lacksUsers && !m.corrected.names(w):
+		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrected.names(w):
 			left = append(left, w.Name+" ("+auxiliaries[w.Role]+")")
 		default:
 			kept = append(kept, w)
@@ -119,7 +131,9 @@ func (m *model) add(w *workload.Workload) *callgraph.System {
 	return s
 }
 
-// leadsTo leaves in seen only systems that do not lead there, so a further search for the same target can use it.
+// leadsTo reports whether there is a call path between two systems. Afterwards, seen holds only systems with no
+// path to the target, so it can be reused for the same target. With a nil target, it collects every reachable
+// system.
 func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 	if from == to || seen[from] {
 		return from == to
@@ -134,7 +148,8 @@ func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 	return false
 }
 
-// noteUnreached names the systems that a run would never ask, because no verdict is about them.
+// noteUnreached adds notes about systems that receive no requests, since results say nothing about them, and about
+// gateway routes that no traced request uses.
 func (m *model) noteUnreached() {
 	var names []string
 	for _, s := range m.Systems {
@@ -149,11 +164,12 @@ func (m *model) noteUnreached() {
 	}
 }
 
+// reached reports whether any requests reach s. It relies on the rates set by Graph.Spread.
 func reached(s *callgraph.System) bool {
 	return slices.ContainsFunc(s.Endpoints, func(e *callgraph.Endpoint) bool { return e.Rate > 0 })
 }
 
-// unknown names what the sources cannot show, besides the guesses.
+// unknown lists the properties that this kind of input cannot reveal, for the report.
 func (m *model) unknown() []string {
 	all := []string{"queues", "pools", "breakers", "fallbacks"}
 	if m.Traces > 0 {

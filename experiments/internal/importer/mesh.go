@@ -9,9 +9,12 @@ import (
 	"nines/sim"
 )
 
-// channelStreams stands for no limit, as in the server of grpc-go.
+// channelStreams is an effectively unlimited number of concurrent streams, matching the default of a grpc-go
+// server.
 const channelStreams = "100000"
 
+// egressOf returns how the calls of s leave its pod. A caller without a manifest is assumed to have an Istio
+// sidecar.
 func (d *draft) egressOf(s *callgraph.System) workload.Egress {
 	if w := d.workloads[s]; w != nil {
 		return w.Egress
@@ -19,8 +22,9 @@ func (d *draft) egressOf(s *callgraph.System) workload.Egress {
 	return workload.ThroughIstio
 }
 
-// mesh adds what the cluster's network does with a call.
-func (d *draft) mesh(k *keys, from *callgraph.System, c callgraph.Call) {
+// mesh adds the settings that the cluster network imposes on a call: the callee's Istio policy if the caller has a
+// sidecar, or a single long-lived connection for a gRPC call without a proxy.
+func (d *draft) mesh(k *mapBuilder, from *callgraph.System, c callgraph.Call) {
 	callee, egress := d.workloads[c.To.System], d.egressOf(from)
 	if callee == nil {
 		return
@@ -31,17 +35,18 @@ func (d *draft) mesh(k *keys, from *callgraph.System, c callgraph.Call) {
 		d.note("%s has no sidecar of Istio, so its calls get no time-outs, retries or limits from Istio's rules.", from.Name)
 	}
 	if egress == workload.Direct && callee.BindsChannels {
-		var channel keys
-		channel.say("size", "1")
-		channel.say("streams", channelStreams)
+		var channel mapBuilder
+		channel.setText("size", "1")
+		channel.setText("streams", channelStreams)
 		pool := channel.node()
 		d.comments[pool] = comment{"one gRPC channel, which stays with one pod", true}
 		k.set("pool", pool)
 	}
 }
 
-// dropSidecarKeys removes what only the sidecars of callers do, if a caller has none. These keys would act for all.
-func (d *draft) dropSidecarKeys(k *keys, s *callgraph.System) {
+// dropSidecarKeys removes Istio's load balancing and outlier detection from s if any active caller has no sidecar.
+// The callers' sidecars implement these features, but in a scenario the keys would apply to all callers.
+func (d *draft) dropSidecarKeys(k *mapBuilder, s *callgraph.System) {
 	isOfSidecar := func(e document.Entry) bool {
 		return slices.Contains([]string{"eject", "redispatch", "balance"}, e.Key.Text)
 	}
@@ -54,10 +59,11 @@ func (d *draft) dropSidecarKeys(k *keys, s *callgraph.System) {
 	}
 }
 
-// sidecar adds its policy. It acts beside that of the program, which the traces have shown.
-func (d *draft) sidecar(k *keys, policy []document.Entry, c callgraph.Call) {
+// sidecar adds an Istio route policy to the settings of call c. The application's own traced retries take
+// precedence, and so does a shorter traced timeout.
+func (d *draft) sidecar(k *mapBuilder, policy []document.Entry, c callgraph.Call) {
 	for _, e := range policy {
-		limit, _ := sim.ParseDuration(e.Value.Text) // only that of a time-out is used
+		limit, _ := sim.ParseDuration(e.Value.Text) // used only if the key is timeout
 		switch {
 		case e.Key.Text == "timeout" && c.Timeout > 0 && c.Timeout < limit:
 		case e.Key.Text == "retry" && c.Retries > 0:

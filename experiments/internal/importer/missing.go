@@ -14,17 +14,21 @@ import (
 
 const missingKey = "missing-calls"
 
-// gap is a call that the scenario may lack. While one is open, no command gives an all-clear.
+// gap is a dependency that may be missing from the scenario. Until the user resolves it, no command reports the
+// design as safe.
 type gap struct {
 	workload.MissingCall
-	caller *callgraph.System
+	caller *callgraph.System // the service whose missing-calls key lists the gap
 	target *callgraph.System // the likely one; may be nil
 	// isUncalled tells that the target is known and the caller is a guess. Otherwise it is the other way round.
 	isUncalled bool
-	isUnread   bool   // it is a part of the files, such as a chart
+	isUnread   bool   // the gap is input that was not read, such as a Helm chart
 	command    string // that imports that part; may be ""
 }
 
+// findGaps records the dependencies that may be missing: systems without a known caller, configured stores that no
+// trace shows, and unresolved addresses. The traces of a service replace its unresolved addresses, but not its
+// open questions about redundancy.
 func (m *model) findGaps() {
 	if m.Traces == 0 {
 		m.findUncalled()
@@ -48,30 +52,31 @@ func (m *model) findGaps() {
 			}
 			g := gap{MissingCall: call, caller: s, target: m.systems[call.Likely]}
 			if !isService {
-				g.caller = m.carrier()
+				g.caller = m.gapOwner()
 			}
 			m.gaps = append(m.gaps, g)
 		}
 	}
 }
 
-// carrier returns the service for gaps that belong to none. Only a service has missing-calls, so
-// a scenario of stores alone gets one that stands for the application.
-func (m *model) carrier() *callgraph.System {
+// gapOwner returns the service that lists the gaps which belong to no particular service. Only services have
+// `missing-calls`, so it adds a placeholder service if the scenario has only stores.
+func (m *model) gapOwner() *callgraph.System {
 	if s := m.mainService(); s != nil {
 		return s
 	}
 	return m.add(&workload.Workload{Name: "application", Machines: 1})
 }
 
-// findUntracedStores asks about the stores of a service that its spans do not show. Many database drivers write none.
+// findUntracedStores records a gap for each store that s is configured to use, if its traces show no call to that
+// kind of store. Many database drivers emit no spans.
 func (m *model) findUntracedStores(s *callgraph.System) {
 	isTraced := func(kind string) bool {
 		return slices.ContainsFunc(callees(s), func(to *callgraph.System) bool {
 			return to.Kind == kind || kind == workload.OtherStore && to.Kind != callgraph.Service
 		})
 	}
-	for _, to := range m.stated(s) {
+	for _, to := range m.configuredCallees(s) {
 		if to.Kind != callgraph.Service && m.untraced[to] && !isTraced(to.Kind) {
 			call := workload.MissingCall{Name: to.Name, Why: s.Name + " has its address, but no trace shows a call"}
 			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: to, isUncalled: true})
@@ -85,9 +90,10 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 	}
 }
 
-// findUncalled asks about the systems that nobody is known to call. Their addresses are probably in the code.
+// findUncalled records a gap for each system that has no known caller and is not an entry point. Its address is
+// probably hard-coded in some service.
 func (m *model) findUncalled() {
-	needed := only(m.Systems, func(s *callgraph.System) bool {
+	needed := filter(m.Systems, func(s *callgraph.System) bool {
 		return reached(s) || m.role(s) != workload.Scheduler && !m.role(s).IsAuxiliary() && !m.isCoordinator(s)
 	})
 	for _, s := range roots(needed) {
@@ -102,17 +108,20 @@ func (m *model) findUncalled() {
 	}
 }
 
-// isCoordinator tells whether a system is the ZooKeeper or the controllers of a Kafka, whose model has its own.
+// isCoordinator reports whether s is the ZooKeeper ensemble or controller quorum of a Kafka cluster. The Kafka
+// model includes its own controllers, so s needs no caller.
 func (m *model) isCoordinator(s *callgraph.System) bool {
 	coordinates := func(s *callgraph.System) bool { return m.workloads[s] != nil && m.workloads[s].IsCoordinator() }
 	hasBrokers := func(other *callgraph.System) bool { return other.Kind == "kafka" && !coordinates(other) }
 	return coordinates(s) && slices.ContainsFunc(m.Systems, hasBrokers)
 }
 
+// backName matches the usual names of backend services.
 var backName = regexp.MustCompile(`api|backend|server`)
 
-// likelyCaller returns the main entry point for a service, so that no answers close a circle together.
-// For a store it prefers a service of a like name, and then a back end. It returns nil if there is no service.
+// likelyCaller guesses which service calls a system, or returns nil if there are no services. For a service it
+// always suggests the main entry point, so that the suggestions cannot form a cycle together. For a store it
+// prefers a service with a similar name, and then a backend.
 func (m *model) likelyCaller(of *callgraph.System) *callgraph.System {
 	if of.Kind == callgraph.Service {
 		return m.mainService()
@@ -122,14 +131,14 @@ func (m *model) likelyCaller(of *callgraph.System) *callgraph.System {
 		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
 		func(s *callgraph.System) bool { return m.role(s) == workload.Server && !frontName.MatchString(s.Name) },
 	} {
-		if found := only(only(m.Systems, m.serves), fits); len(found) > 0 {
+		if found := filter(filter(m.Systems, m.serves), fits); len(found) > 0 {
 			return found[0]
 		}
 	}
 	return m.mainService()
 }
 
-// mainService returns the first that has a load, or else any, or nil.
+// mainService returns the first service that is an entry point, or else any service, or nil.
 func (m *model) mainService() *callgraph.System {
 	var all []*callgraph.System
 	for _, e := range m.Entries {
@@ -144,11 +153,11 @@ func (m *model) mainService() *callgraph.System {
 }
 
 // missingCalls writes the gaps of a service as a map, so that a correction can remove each by its name.
-func (d *draft) missingCalls(k *keys, s *callgraph.System) {
-	var names keys
+func (d *draft) missingCalls(k *mapBuilder, s *callgraph.System) {
+	var names mapBuilder
 	for _, g := range d.gaps {
 		if g.caller == s {
-			names.say(g.Name, "open")
+			names.setText(g.Name, "open")
 		}
 	}
 	if names != nil {
@@ -156,8 +165,9 @@ func (d *draft) missingCalls(k *keys, s *callgraph.System) {
 	}
 }
 
-// listMissingCalls turns what the corrections have left of these maps into the lists that a scenario has.
-// The question of who calls a system is also answered by a new call to it, and by its removal.
+// listMissingCalls converts the maps written by missingCalls to the lists that a scenario requires. before and
+// after are the trees without and with corrections. It drops the gap of an uncalled system if the corrections add
+// a call to that system or remove it.
 func (d *draft) listMissingCalls(before, after *document.Node) *document.Node {
 	for _, e := range yamledit.Entries(after.Get("systems")) {
 		open := e.Value.Get(missingKey)
@@ -202,6 +212,6 @@ func hasItem(list *document.Node, text string) bool {
 func (m *model) addUnread(unread []input.Gap) {
 	for _, part := range unread {
 		call := workload.MissingCall{Name: part.Name, Why: strings.TrimSuffix(part.Text, ".")}
-		m.gaps = append(m.gaps, gap{MissingCall: call, caller: m.carrier(), isUnread: true, command: part.Command})
+		m.gaps = append(m.gaps, gap{MissingCall: call, caller: m.gapOwner(), isUnread: true, command: part.Command})
 	}
 }

@@ -10,8 +10,9 @@ import (
 	"nines/sim/words"
 )
 
-// place sets the machines of a system, and returns their number.
-func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
+// place writes the machine count of s under key, by site if there are zones, along with its node pool. An
+// uncertain count is marked as a guess. It returns the count, which is at least 1.
+func (d *draft) place(k *mapBuilder, s *callgraph.System, key string) int64 {
 	w, count := d.workloads[s], s.Machines
 	if s.Kind == "sqs" && key == "replicas" { // its provider runs it
 		return 1
@@ -21,29 +22,29 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 	if d.assumed[s] != "" && s.Kind == callgraph.Service { // a wrong match must hide no single point of failure
 		count = min(count, max(1, s.Instances))
 	}
-	n := document.NewText(number(count))
+	n := document.NewText(formatInt(count))
 	switch {
-	case hasOneCopy(w):
-		count, n = 1, d.guess("1", "of "+number(count)+", because the files show no replicated queue")
+	case hasUnreplicatedQueue(w):
+		count, n = 1, d.guess("1", "of "+formatInt(count)+", because the files show no replicated queue")
 	case d.assumed[s] != "":
 		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
 	case d.outside[s] != "":
 		n = d.guess(n.Text, "no file describes it")
 	case w != nil && w.Guesses["machines"] != "":
-		n = d.capacity(n.Text, w.Guesses["machines"])
+		n = d.capacityGuess(n.Text, w.Guesses["machines"])
 	case count > 1 && s.Kind != callgraph.Service && (w == nil || !w.Failover):
 		n = d.guess(n.Text, "its pods are taken for one cluster")
 	case w == nil && s.Doubt != "":
-		n = d.capacity(n.Text, s.Doubt)
+		n = d.capacityGuess(n.Text, s.Doubt)
 	case count == 0 && s.Kind == callgraph.Service && !s.Untraced:
-		n = d.capacity("1", "the spans name no instance")
+		n = d.capacityGuess("1", "the spans name no instance")
 	case count == 0 && s.Unnamed:
 		n = d.guess("1", "its callers name no host, so it may even be several stores")
 	case count == 0:
 		n = d.guess("1", "traces do not show its machines")
 	}
 	if p := d.poolOf(s); p != nil {
-		k.say("on", p.name)
+		k.setText("on", p.name)
 	}
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, max(count, 1)))
@@ -51,7 +52,8 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 			d.comments[n] = comment{doubt, true}
 		}
 	}
-	if n.Text != "1" || s.Kind != callgraph.Service || d.comments[n].guess || d.poolOf(s) != nil {
+	isDefault := n.Text == "1" && s.Kind == callgraph.Service && !d.comments[n].guess && d.poolOf(s) == nil
+	if !isDefault {
 		k.set(key, n)
 	}
 	return max(count, 1)
@@ -59,10 +61,10 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 
 // bySite turns a number of machines into a map of sites, with the same comment.
 func (d *draft) bySite(total *document.Node, byZone map[string]int64) *document.Node {
-	var at keys
+	var at mapBuilder
 	for _, zone := range d.zones {
 		if byZone[zone] > 0 {
-			at.say(d.sites[zone], number(byZone[zone]))
+			at.setText(d.sites[zone], formatInt(byZone[zone]))
 		}
 	}
 	if len(at) == 1 && strings.HasPrefix(total.Text, "guess(") {
@@ -73,19 +75,21 @@ func (d *draft) bySite(total *document.Node, byZone map[string]int64) *document.
 	return n
 }
 
+// machinesByZone distributes count machines of s over zones. It follows the node pool if there is one, then the
+// traced placement if that has the same count, and otherwise uses round-robin order.
 func (d *draft) machinesByZone(s *callgraph.System, count int64) map[string]int64 {
 	if p := d.poolOf(s); p != nil {
-		return deal(count, p.zones)
+		return roundRobin(count, p.zones)
 	}
 	zones := d.zonesOf(s)
 	if s.Zones != nil && count == s.Machines && len(zones) > 1 {
 		return s.Zones
 	}
-	return deal(count, zones)
+	return roundRobin(count, zones)
 }
 
-// deal gives machines to zones in turn.
-func deal(count int64, zones []string) map[string]int64 {
+// roundRobin distributes count machines over zones in turn, and returns the number in each zone.
+func roundRobin(count int64, zones []string) map[string]int64 {
 	byZone := map[string]int64{}
 	for i := range int(count) {
 		byZone[zones[i%len(zones)]]++
@@ -104,7 +108,8 @@ func (d *draft) doubtOfZones(s *callgraph.System) string {
 	return "no source tells its zones"
 }
 
-// zonesOf returns nil if the scenario has no sites. What nothing spreads is in the first.
+// zonesOf returns the zones that s runs in, or nil if the scenario has no sites. Without evidence that s is spread
+// over zones, it is pessimistically placed in the first zone that it may use.
 func (d *draft) zonesOf(s *callgraph.System) []string {
 	switch w := d.workloads[s]; {
 	case s.Zones != nil:
@@ -121,9 +126,10 @@ func (d *draft) zonesOf(s *callgraph.System) []string {
 
 var guessedZones = []string{"zone-a", "zone-b", "zone-c"}
 
-// findSites returns the zones that the sources name. Manifests may spread pods over zones without naming any.
+// findSites sets d.zones and d.sites from the zones that the input names, and returns the `sites` map. If pods are
+// spread over zones but fewer than two are named, placeholders bring the number to three.
 func (d *draft) findSites() *document.Node {
-	var sites keys
+	var sites mapBuilder
 	spread := false
 	for _, s := range d.Systems {
 		for zone := range s.Zones {
@@ -149,7 +155,7 @@ func (d *draft) findSites() *document.Node {
 	}
 	for _, zone := range d.zones {
 		d.sites[zone] = d.names.Take(zone, "zone-"+zone)
-		sites.say(d.sites[zone], "0")
+		sites.setText(d.sites[zone], "0")
 	}
 	n := sites.node()
 	if unnamed {

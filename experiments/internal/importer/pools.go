@@ -12,11 +12,11 @@ import (
 type pool struct {
 	*workload.Pool
 	name   string
-	guests []*callgraph.System
-	zones  []string // that its nodes are in, in turn; nil if the scenario has no sites
+	guests []*callgraph.System // the systems whose pods run on it
+	zones  []string            // the zones of its nodes, in round-robin order; nil if the scenario has no sites
 }
 
-// findPools needs the sites.
+// findPools sets d.pools to the node pools that the systems run on. findSites must be called first.
 func (d *draft) findPools() {
 	known := map[*workload.Pool]*pool{}
 	for _, s := range d.Systems {
@@ -38,7 +38,7 @@ func (d *draft) findPools() {
 	}
 }
 
-// poolOf returns nil if a system has machines of its own.
+// poolOf returns the node pool that s runs on, or nil if s has dedicated machines.
 func (d *draft) poolOf(s *callgraph.System) *pool {
 	for _, p := range d.pools {
 		if slices.Contains(p.guests, s) {
@@ -48,7 +48,8 @@ func (d *draft) poolOf(s *callgraph.System) *pool {
 	return nil
 }
 
-// zonesOfNodes alternates between the zones, so that the first pods of a guest are in different ones.
+// zonesOfNodes returns the zones of a pool's nodes, interleaved so that the first pods of a system land in
+// different zones. If the input does not give them, they are derived from the systems on the pool.
 func (d *draft) zonesOfNodes(p *pool) (zones []string) {
 	if p.Zones != nil {
 		for round := range p.Machines {
@@ -72,15 +73,15 @@ func (d *draft) zonesOfNodes(p *pool) (zones []string) {
 }
 
 func (d *draft) pool(p *pool) *document.Node {
-	machines := document.NewText(number(p.Machines))
+	machines := document.NewText(formatInt(p.Machines))
 	if p.Guess != "" {
-		machines = d.capacity(machines.Text, p.Guess)
+		machines = d.capacityGuess(machines.Text, p.Guess)
 	}
 	if p.zones != nil {
-		machines = d.bySite(machines, deal(p.Machines, p.zones))
+		machines = d.bySite(machines, roundRobin(p.Machines, p.zones))
 	}
-	var k keys
-	k.say("kind", "node-pool")
+	var k mapBuilder
+	k.setText("kind", "node-pool")
 	k.set("machines", machines)
 	return k.node()
 }

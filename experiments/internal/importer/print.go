@@ -32,15 +32,18 @@ func (d *draft) print(tree *document.Node, isCompose bool) string {
 	return b.String()
 }
 
-// printEntry puts a map on one line if it is short, and has at most one comment.
-func (d *draft) printEntry(b *strings.Builder, e document.Entry, indent string, open bool) {
+// printEntry writes one key with its value and comments. A map goes on one line if it fits and has at most one
+// comment, unless forceBlock is set.
+func (d *draft) printEntry(b *strings.Builder, e document.Entry, indent string, forceBlock bool) {
 	n, key := e.Value, indent+e.Key.String()+":"
 	comments := d.commentsIn(n, "")
-	switch line := key + " " + n.String(); {
+	line := key + " " + n.String()
+	fitsOneLine := len(comments) <= 1 && utf8.RuneCountInString(line+strings.Join(comments, "")) <= lineMax
+	switch {
 	case n.Kind == document.Text || n.Kind == document.List && utf8.RuneCountInString(line) > lineMax:
 		text := strings.TrimSuffix(string(document.Print(document.NewMap(e))), "\n")
 		b.WriteString(indent + strings.ReplaceAll(text, "\n", "\n"+indent))
-	case len(n.Entries) == 0 || !open && len(comments) <= 1 && utf8.RuneCountInString(line+strings.Join(comments, "")) <= lineMax:
+	case len(n.Entries) == 0, !forceBlock && fitsOneLine:
 		b.WriteString(line)
 	default:
 		if b.WriteString(key); d.comments[n].text != "" {
@@ -58,7 +61,8 @@ func (d *draft) printEntry(b *strings.Builder, e document.Entry, indent string, 
 	b.WriteByte('\n')
 }
 
-// commentsIn returns those of a value and of all in it. key is that of the value, if its line has others.
+// commentsIn returns the comments of n and its descendants, formatted for printing. If key is not empty, the
+// comment on a guess names it, because the value shares its line with other keys.
 func (d *draft) commentsIn(n *document.Node, key string) (all []string) {
 	switch c := d.comments[n]; {
 	case c.text == "":

@@ -12,18 +12,19 @@ import (
 	"nines/sim/words"
 )
 
-// Question is one that the sources leave open.
+// Question asks the user for something that the input does not show.
 type Question struct {
 	Text    string `json:"text"`
 	Advice  string `json:"advice"`            // when the answer applies
 	Command string `json:"command,omitempty"` // that imports what was not read
-	// Answer is a likely one, as lines for a file of corrections. Those of all questions are valid together.
+	// Answer is a suggested answer, as lines for the corrections file. All suggested answers can be combined.
 	Answer []string `json:"answer"`
-	// Blocks tells that it is about a missing call, so that no command gives an all-clear until it is answered.
+	// Blocks is set for a possibly missing call. No command reports the design as safe until it is answered.
 	Blocks bool `json:"blocksAllClear"`
 }
 
-// questions returns those that the corrections have not answered, the most important first.
+// questions returns the questions that the corrected tree leaves open, the most important first. It never returns
+// nil.
 func (d *draft) questions(tree *document.Node) []Question {
 	return append([]Question{}, slices.Concat(d.gapQuestions(tree), d.redundancyQuestions(tree), d.workerQuestions(tree), d.loadQuestions(tree))...)
 }
@@ -33,7 +34,8 @@ func (d *draft) isGuess(tree *document.Node, path ...string) bool {
 	return d.comments[yamledit.At(tree, path...)].guess
 }
 
-// gapQuestions asks once for all gaps that probably have one answer.
+// gapQuestions returns the questions about unresolved gaps. Gaps that probably have the same answer share one
+// question.
 func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
 	open := slices.DeleteFunc(slices.Clone(d.gaps), func(g gap) bool { return !hasItem(yamledit.At(tree, "systems", g.caller.Name, missingKey), g.Name) })
 	slices.SortStableFunc(open, func(a, b gap) int { return cmp.Compare(a.rank(), b.rank()) })
@@ -54,7 +56,8 @@ func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
 	return all
 }
 
-// rank puts first what would change the findings most: a part that the scenario lacks, and of these a store.
+// rank returns the priority of a gap, where 0 is the most likely to change the results. Unread input comes first,
+// and stores come before services.
 func (g gap) rank() int {
 	return slices.Index([]bool{
 		g.isUnread,
@@ -66,6 +69,7 @@ func (g gap) rank() int {
 	}, true)
 }
 
+// subject returns a key that is equal for gaps which probably concern the same target.
 func (g gap) subject() string {
 	if g.target != nil {
 		return fmt.Sprint(g.isUncalled, " ", g.target.Name)
@@ -73,6 +77,8 @@ func (g gap) subject() string {
 	return g.Kind + " " + workload.OutsideName(g.Name)
 }
 
+// gapQuestion returns one question for gaps with the same subject. The suggested answer resolves them, and adds
+// the missing system and the calls to it if its kind is known.
 func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	var callers, closing []string
 	for _, g := range alike {
@@ -107,6 +113,8 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 // namesShown is how many systems a sentence names.
 const namesShown = 3
 
+// callerQuestion asks which service calls a system that has no known caller. It suggests calls from the likely
+// callers, unless that would form a cycle.
 func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
 	q.Text = fmt.Sprintf("Who calls %s? %s.", g.Name, words.Capital(g.Why))
@@ -128,7 +136,7 @@ func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	return q
 }
 
-// smallest returns a system of one machine.
+// smallest returns the YAML for a system of the given kind with one machine.
 func smallest(kind string) string {
 	if kind == "sqs" {
 		return "{kind: sqs}"
@@ -145,6 +153,7 @@ func callLine(from *callgraph.System, to, keys string) string {
 	return path + ".calls." + to + ": " + keys
 }
 
+// keysOfCall returns the YAML settings of a suggested call to a system of the given kind.
 func keysOfCall(kind string) string {
 	switch {
 	case workload.IsBroker(kind):
@@ -155,7 +164,8 @@ func keysOfCall(kind string) string {
 	return "{do: write}"
 }
 
-// redundancyQuestions asks about the guesses that err towards danger, and so may raise a false alarm.
+// redundancyQuestions asks about the pessimistic guesses of replicas, failover and node counts, which may cause
+// false alarms.
 func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 	for _, e := range yamledit.Entries(tree.Get("systems")) {
 		name, kind := e.Key.Text, e.Value.Get("kind")
@@ -188,8 +198,9 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 	return all
 }
 
+// workerQuestions asks, for each guessed job queue, whether an outage of its worker counts as downtime.
 func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
-	for _, h := range d.handovers {
+	for _, h := range d.jobQueues {
 		if d.isGuess(tree, "systems", h.producer.Name, "calls", h.worker.Name) {
 			all = append(all, Question{
 				Text:   fmt.Sprintf("May jobs wait in %s while %s is down?", h.store.Name, h.worker.Name),

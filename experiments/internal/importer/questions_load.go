@@ -11,6 +11,8 @@ import (
 	"nines/sim/words"
 )
 
+// loadQuestions asks about guessed request rates and deadlines, and for an availability goal if the scenario has
+// no expectations.
 func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 	loads := d.loadsByReach(tree)
 	for _, ask := range []struct{ key, text string }{
@@ -37,8 +39,9 @@ func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 	return all
 }
 
-// loadsByReach puts first the load that depends on the most systems, because the first goal is the one that year explains.
-// It leaves out those whose system may have callers instead, because that answer removes them.
+// loadsByReach returns the load names, sorted so that the one which depends on the most systems is first, because
+// nines year explains the first goal. It omits loads whose target may turn out to be an internal service, because
+// answering that question removes the load.
 func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
 	reach := map[string]int{}
 	for _, e := range d.entries {
@@ -53,7 +56,7 @@ func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
 	return loads
 }
 
-// unmarked returns a value without guess(), because an answer is no guess.
+// unmarked returns the text of n with each guess(VALUE) replaced by VALUE.
 func unmarked(n *document.Node) string {
 	return guessMark.ReplaceAllString(n.String(), "$1")
 }

@@ -8,16 +8,17 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// passingKeys are those that one import may write and the next may not, besides serviceKeys.
-var passingKeys = []string{
+// conditionalKeys lists the keys, besides serviceKeys, that an import writes only for some inputs.
+var conditionalKeys = []string{
 	"failover", "balance", "redispatch", "eject", "service-after", "calls", // of a system
 	"chance", "with", "timeout", "deadline", "retry", "budget", "bulkhead", // of a call
 	"keys", // of a load
 }
 
-// withRemovedKeys returns a tree that has what the corrections remove, unless that looks like a slip.
-// So a correction stays valid when the import comes to know it by itself.
-func (c corrected) withRemovedKeys(tree *document.Node) *document.Node {
+// withRemovedKeys adds a placeholder for each key that the corrections remove but tree lacks, unless the key looks
+// like a typo. Removing an absent key is an error, so this keeps a correction valid when a later import no longer
+// writes that key.
+func (c correctionList) withRemovedKeys(tree *document.Node) *document.Node {
 	filled := tree
 	for _, one := range c {
 		if one.isRemoval() && yamledit.At(filled, one.path...) == nil && couldHave(tree, one.path) {
@@ -27,13 +28,13 @@ func (c corrected) withRemovedKeys(tree *document.Node) *document.Node {
 	return filled
 }
 
-// couldHave tells whether an import could have written a path that a tree lacks.
+// couldHave reports whether another import could have written path. The path must be absent from tree.
 func couldHave(tree *document.Node, path []string) bool {
 	parent, depth := tree, 0
 	for parent.Get(path[depth]) != nil {
 		parent, depth = parent.Get(path[depth]), depth+1
 	}
-	const depthOfKeys = 2 // of a system or a load
+	const depthOfKeys = 2 // the index of KEY in systems.NAME.KEY and load.NAME.KEY
 	switch key, last := path[depth], len(path)-1; {
 	case slices.Equal(path, []string{"measure", "report"}):
 		return true
@@ -48,16 +49,18 @@ func couldHave(tree *document.Node, path []string) bool {
 	case path[last-1] == "calls": // without traces, a service has no endpoints and its calls are guesses
 		return last-1 == depthOfKeys && yamledit.At(tree, "systems", path[last]) != nil
 	default:
-		return slices.Contains(passingKeys, key) && (key != "calls" || depth == last)
+		return slices.Contains(conditionalKeys, key) && (key != "calls" || depth == last)
 	}
 }
 
-// dropCallsToRemoved lets the guessed calls and loads of a system go with it. Whoever removed it may not have known of them.
+// dropCallsToRemoved removes the guessed calls and loads that target a system which the corrections remove. The
+// user may not know about these guesses, and they would make the scenario invalid.
 func (m *model) dropCallsToRemoved() {
-	for _, s := range only(m.Systems, func(s *callgraph.System) bool { return m.untraced[s] && !m.corrected.removes(s.Name) }) {
+	for _, s := range filter(m.Systems, func(s *callgraph.System) bool { return m.untraced[s] && !m.corrected.removes(s.Name) }) {
 		drops := func(to *callgraph.Endpoint) bool {
 			name := to.System.Name
-			if !m.corrected.removes(name) || m.corrected.touches("systems", s.Name, "calls", name) || m.corrected.touches("systems", s.Name, "groups", name) {
+			isCallCorrected := m.corrected.touches("systems", s.Name, "calls", name) || m.corrected.touches("systems", s.Name, "groups", name)
+			if !m.corrected.removes(name) || isCallCorrected {
 				return false
 			}
 			m.note("The files suggest that %s calls %s, but the corrections remove that system.", s.Name, name)
@@ -67,7 +70,7 @@ func (m *model) dropCallsToRemoved() {
 		e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool { return drops(c.To) })
 		s.Consumers = slices.DeleteFunc(s.Consumers, drops)
 	}
-	m.handovers = slices.DeleteFunc(m.handovers, func(h handover) bool { return m.corrected.removes(h.worker.Name) })
+	m.jobQueues = slices.DeleteFunc(m.jobQueues, func(h jobQueue) bool { return m.corrected.removes(h.worker.Name) })
 	if len(m.Entries) > 1 && m.Traces == 0 {
 		first := m.Entries[0] // whose load the measures name
 		m.Entries = slices.DeleteFunc(m.Entries, func(e *callgraph.Entry) bool {

@@ -11,27 +11,29 @@ import (
 
 // The products of nines are replicated by default. The real ones are not, so a scenario must say what the files show.
 
-// These are the ranges of the kind log.
+// The largest replication factor and number of controllers that the kind log accepts.
 const kafkaCopiesMax, votersMax = 9, 9
 
-// hasOneCopy tells that a queue lives on one of several brokers.
-func hasOneCopy(w *workload.Workload) bool {
+// hasUnreplicatedQueue reports whether w has several brokers but no sign of replicated queues, so that each queue
+// depends on one broker.
+func hasUnreplicatedQueue(w *workload.Workload) bool {
 	return w != nil && w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
 }
 
-// losesPartitions tells that the loss of one of several brokers stops the writes to its partitions.
+// losesPartitions reports whether w is a Kafka cluster in which losing one broker stops writes to that broker's
+// topic partitions.
 func losesPartitions(w *workload.Workload) bool {
 	return w.Product == "kafka" && w.Machines > 1 && w.Replication.Copies <= max(1, w.Replication.InSync)
 }
 
 // replication adds the settings of a store with several machines.
-func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
+func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) {
 	w := d.workloads[s]
-	var settings keys
+	var settings mapBuilder
 	switch {
 	case machines == 1:
 	case w.Product == "kafka":
-		settings = d.topicCopies(w.Replication, min(machines, kafkaCopiesMax))
+		settings = d.topicReplication(w.Replication, min(machines, kafkaCopiesMax))
 		if voters := w.Replication.Voters; voters > 0 {
 			k.set("controllers", d.voters(s, voters))
 			if voters < workload.VotersLeast {
@@ -41,10 +43,10 @@ func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
 	case w.Replication.Arbiters > 0 && w.Failover:
 		k.set("arbiters", d.arbiters(s, w.Replication))
 		if w.Replication.MajorityWrites { // which is not the default with an arbiter
-			settings.say("w", "majority")
+			settings.setText("w", "majority")
 		}
 	case w.Product == "rabbitmq":
-		settings.say("x-queue-type", "quorum")
+		settings.setText("x-queue-type", "quorum")
 	case w.Product == "cassandra":
 		settings.set("replication_factor", d.guess("1", "the files do not show its keyspaces"))
 	}
@@ -53,34 +55,38 @@ func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
 	}
 }
 
-func (d *draft) topicCopies(r workload.Replication, most int64) (settings keys) {
+// topicReplication returns Kafka's replication settings, with the replication factor capped at most.
+func (d *draft) topicReplication(r workload.Replication, most int64) (settings mapBuilder) {
 	copies := min(cmp.Or(r.Copies, 1), most)
-	if settings.say("replication.factor", number(copies)); r.Copies == 0 {
+	if settings.setText("replication.factor", formatInt(copies)); r.Copies == 0 {
 		settings.set("replication.factor", d.guess("1", "Kafka's default, unless a topic is made with more"))
 	}
 	if inSync := min(r.InSync, copies); inSync > 1 {
-		settings.say("min.insync.replicas", number(inSync))
+		settings.setText("min.insync.replicas", formatInt(inSync))
 	}
 	if r.OffsetCopies > 0 && r.OffsetCopies < min(most, workload.VotersLeast) {
-		settings.say("offsets.topic.replication.factor", number(r.OffsetCopies))
+		settings.setText("offsets.topic.replication.factor", formatInt(r.OffsetCopies))
 	}
 	return settings
 }
 
-// voters puts further machines of a store into the zones of its first replicas.
+// voters returns the value for count controllers or arbiters of s. They are placed in the same zones as its first
+// replicas.
 func (d *draft) voters(s *callgraph.System, count int64) *document.Node {
 	count = min(count, votersMax)
-	n := document.NewText(number(count))
+	n := document.NewText(formatInt(count))
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, count))
 	}
 	return n
 }
 
+// arbiters returns the `arbiters` value of s. They go in their declared zone if possible, and are otherwise
+// assumed to share zones with the replicas.
 func (d *draft) arbiters(s *callgraph.System, r workload.Replication) *document.Node {
 	count, p := min(r.Arbiters, votersMax), d.poolOf(s)
 	if r.ArbiterZone != "" && (p == nil || slices.Contains(p.zones, r.ArbiterZone)) {
-		return d.bySite(document.NewText(number(count)), map[string]int64{r.ArbiterZone: count})
+		return d.bySite(document.NewText(formatInt(count)), map[string]int64{r.ArbiterZone: count})
 	}
 	n := d.voters(s, count)
 	if d.zones != nil {

@@ -20,13 +20,16 @@ var sizeKeys = map[string]string{callgraph.Service: "machines", "kafka": "broker
 
 func sizeKey(kind string) string { return cmp.Or(sizeKeys[kind], "replicas") }
 
-// hasEndpoints tells whether the scenario names those of a system.
+// hasEndpoints reports whether s gets an `endpoints` key. A service with a single endpoint has its settings
+// inline.
 func hasEndpoints(s *callgraph.System) bool {
 	return s.Kind == callgraph.Service && len(s.Endpoints) > 1
 }
 
+// system returns the scenario entry for s. A queue with several consuming services becomes a log, which delivers
+// every message to each of them.
 func (d *draft) system(s *callgraph.System) *document.Node {
-	var k keys
+	var k mapBuilder
 	kind := s.Kind
 	if len(s.Consumers) > 1 && kind != "kafka" {
 		kind = "log"
@@ -47,7 +50,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	case kind == workload.OtherStore || kind == workload.OtherBroker && d.untraced[s]:
 		k.set("kind", d.guess(kind, "nines has no model of this product"))
 	default:
-		k.say("kind", kind)
+		k.setText("kind", kind)
 	}
 	machines := d.place(&k, s, sizeKey(kind))
 	switch {
@@ -73,47 +76,73 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	return k.node()
 }
 
-// busy returns the mean number of requests that a system has, and of those that it works on itself.
-func busy(s *callgraph.System) (requests, working float64) {
+// meanConcurrency returns the mean number of requests in flight at s, by Little's law, and how many of those are
+// being processed and not waiting for calls.
+func meanConcurrency(s *callgraph.System) (requests, working float64) {
 	for _, e := range s.Endpoints {
 		requests, working = requests+e.Rate*e.Latency.Seconds(), working+e.Rate*(e.Before.Mean()+e.After.Mean())/1e9
 	}
 	return requests, working
 }
 
-// holding returns the mean number of threads that a service uses, if no request waits for one.
-func holding(s *callgraph.System) (threads float64) {
+// threadsInUse returns the mean number of threads that a service occupies, including while they wait for calls, if
+// no request queues for a thread.
+func threadsInUse(s *callgraph.System) (threads float64) {
 	for _, e := range s.Endpoints {
 		threads += e.Rate * (e.Before.Mean() + e.After.Mean() + float64(e.Waiting)) / 1e9
 	}
 	return threads
 }
 
-func (d *draft) service(k *keys, s *callgraph.System, machines int64) {
-	requests, working := busy(s)
+const (
+	// headroom is the ratio of a guessed limit to the mean concurrency, so that the guess is no bottleneck. These are
+	// all heuristics.
+	headroom = 5
+	// threadsMin is the usual guess for the threads of one machine.
+	threadsMin = 100
+	// threadsMax caps the guess for one machine.
+	threadsMax = 100_000
+	// concurrencyMax caps the guessed threads or connections of a whole system.
+	concurrencyMax = 1e6
+	// threadUtilisationMax is the utilisation from which an inferred thread limit is rejected as implausible.
+	threadUtilisationMax = 0.9
+	// coreUtilisationMax is the utilisation above which self time cannot plausibly be all CPU time.
+	coreUtilisationMax = 0.8
+	// busyConnections is the mean number of concurrent queries above which bursts could reach a default connection
+	// limit.
+	busyConnections = 30
+)
+
+// service adds the settings of a service to k: threads, deployment, load balancing, connection pools and
+// endpoints. It uses the thread limit inferred from traces only if that can carry the traced load. Otherwise it
+// guesses a generous limit.
+func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
+	requests, working := meanConcurrency(s)
 	each := max(1, s.Instances/machines) // instances on a machine
-	threads := int64(min(roundUp(max(100, 5*requests/float64(machines))), 100_000, 1e6/float64(machines)))
+	threads := int64(min(roundUp(max(threadsMin, headroom*requests/float64(machines))), threadsMax, concurrencyMax/float64(machines)))
+	hasTracedLimit := s.Threads > 0 && (s.Machines > 0 || machines == 1)
 	switch {
 	case d.untraced[s]:
-	case s.Threads > 0 && (s.Machines > 0 || machines == 1) && holding(s) < 0.9*float64(s.Threads*each*machines):
+	case hasTracedLimit && threadsInUse(s) < threadUtilisationMax*float64(s.Threads*each*machines):
 		threads = s.Threads * each
-		k.set("threads", d.capacity(number(threads), "further requests took longer"))
+		k.set("threads", d.capacityGuess(formatInt(threads), "further requests took longer"))
 	default:
-		k.set("threads", d.capacity(number(threads), "traces show no limit"))
+		k.set("threads", d.capacityGuess(formatInt(threads), "traces show no limit"))
 	}
 	if d.workloads[s] != nil {
 		d.deployment(k, s, threads, working/float64(machines))
 		d.dropSidecarKeys(k, s)
 	}
-	if (machines > 1 || k.node().Get("deploy") != nil) && k.node().Get("balancer") == nil {
-		if k.say("balancer", "caller"); d.workloads[s] == nil {
+	needsBalancer := machines > 1 || k.node().Get("deploy") != nil
+	if needsBalancer && k.node().Get("balancer") == nil {
+		if k.setText("balancer", "caller"); d.workloads[s] == nil {
 			k.set("balancer", d.guess("caller", "traces show no proxy and no health check"))
 		}
 	}
-	var pools, endpoints keys
+	var pools, endpoints mapBuilder
 	for _, store := range callees(s) {
 		if size := s.Pools[store]; size > 0 {
-			pools.set(store.Name, d.capacity(number(size*each), "further queries took longer"))
+			pools.set(store.Name, d.capacityGuess(formatInt(size*each), "further queries took longer"))
 		}
 	}
 	if pools != nil {
@@ -125,9 +154,9 @@ func (d *draft) service(k *keys, s *callgraph.System, machines int64) {
 		return
 	}
 	for _, e := range s.Endpoints {
-		var one keys
+		var one mapBuilder
 		if e.Write && !slices.ContainsFunc(e.Calls, func(c callgraph.Call) bool { return c.To.Write }) {
-			one.say("do", "write")
+			one.setText("do", "write")
 		}
 		d.endpoint(&one, e)
 		endpoints.set(e.Name, one.node())
@@ -135,8 +164,10 @@ func (d *draft) service(k *keys, s *callgraph.System, machines int64) {
 	k.set("endpoints", endpoints.node())
 }
 
-// deployment adds the keys of a workload. working is the number of cores that its traced own times would need.
-func (d *draft) deployment(k *keys, s *callgraph.System, threads int64, working float64) {
+// deployment adds the settings from the manifests or Compose files of s to k, and reconciles the CPU limit with
+// the traces. threads is the thread limit of one machine. working is the number of cores that one machine would
+// need if all traced self time were CPU time.
+func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, working float64) {
 	w := d.workloads[s]
 	declared := document.NewMap(w.Keys...)
 	for path, reason := range w.Guesses {
@@ -145,7 +176,7 @@ func (d *draft) deployment(k *keys, s *callgraph.System, threads int64, working 
 		}
 	}
 	for _, e := range w.Keys {
-		if e.Key.Text == "autoscale" && d.assumed[s] != "" { // its least number of pods is as unsure as the match
+		if e.Key.Text == "autoscale" && d.assumed[s] != "" { // an uncertain match must not add replicas through the minimum
 			e.Value = yamledit.With(e.Value, []string{"min"}, nil)
 		}
 		k.set(e.Key.Text, e.Value)
@@ -154,10 +185,10 @@ func (d *draft) deployment(k *keys, s *callgraph.System, threads int64, working 
 	if limit == nil {
 		return
 	}
-	// Own time includes waits for disks and locks. If the cores could hardly do it, it cannot be all CPU time.
+	// Self time includes waiting for disks and locks. If it would nearly saturate the cores, it is not all CPU time.
 	switch cores, _ := strconv.ParseFloat(limit.Text, 64); {
 	case d.untraced[s]:
-	case working > 0.8*cores:
+	case working > coreUtilisationMax*cores:
 		what := "cores are"
 		if declared.Get("autoscale") != nil {
 			what = "cores and autoscaler are"
@@ -165,39 +196,41 @@ func (d *draft) deployment(k *keys, s *callgraph.System, threads int64, working 
 		*k = slices.DeleteFunc(*k, func(e document.Entry) bool { return e.Key.Text == "cores" || e.Key.Text == "autoscale" })
 		d.note("The own times of %s would need %.0f%% of its %s cores, so they are hardly all CPU time. Its %s left out.", s.Name, 100*working/cores, limit.Text, what)
 	case cores > float64(threads):
-		k.set("threads", d.capacity(number(int64(math.Ceil(cores))), "one for each core"))
+		k.set("threads", d.capacityGuess(formatInt(int64(math.Ceil(cores))), "one for each core"))
 	case d.comments[limit].text == "":
 		d.comments[limit] = comment{"all own time counts as CPU time", false}
 	}
 }
 
-func (d *draft) endpoint(k *keys, e *callgraph.Endpoint) {
+// endpoint adds the service times, error rate and calls of e to k.
+func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	if d.untraced[e.System] {
-		k.set("service", d.capacity(d.guessTime(e), "the files have no times"))
+		k.set("service", d.capacityGuess(d.guessTime(e), "the files have no times"))
 	} else if !e.Before.IsZero() {
-		k.say("service", e.Before.String())
+		k.setText("service", e.Before.String())
 	}
 	if e.Errors > 0 {
-		k.say("errors", callgraph.Percent(e.Errors))
+		k.setText("errors", callgraph.Percent(e.Errors))
 	}
 	if len(e.Calls) > 0 {
 		calls := d.calls(e)
 		if k.set("calls", calls); d.untraced[e.System] {
 			d.comments[calls] = comment{"once each and in this order", true}
 		}
-		for _, h := range d.handovers {
+		for _, h := range d.jobQueues {
 			if h.producer == e.System {
 				d.comments[calls.Get(h.worker.Name)] = comment{"stands for jobs that go through " + h.store.Name, true}
 			}
 		}
 	}
 	if !e.After.IsZero() {
-		k.say("service-after", e.After.String())
+		k.setText("service-after", e.After.String())
 	}
 }
 
-// connections lifts a product's own limit where the traced queries would come near it.
-func (d *draft) connections(k *keys, s *callgraph.System) {
+// connections raises the connection limit of the store s if the traced queries could approach the product's
+// default.
+func (d *draft) connections(k *mapBuilder, s *callgraph.System) {
 	var open float64
 	for _, caller := range d.Systems {
 		for _, e := range caller.Endpoints {
@@ -208,8 +241,8 @@ func (d *draft) connections(k *keys, s *callgraph.System) {
 			}
 		}
 	}
-	if open > 30 && s.Kind != "zookeeper" {
-		k.set("connections", d.capacity(number(int64(min(roundUp(5*open), 1e6))), "enough for the load"))
+	if open > busyConnections && s.Kind != "zookeeper" {
+		k.set("connections", d.capacityGuess(formatInt(int64(min(roundUp(headroom*open), concurrencyMax))), "enough for the load"))
 	}
 }
 
@@ -223,9 +256,9 @@ const (
 func (d *draft) guessTime(e *callgraph.Endpoint) string {
 	cores := 1.0
 	if limit := document.NewMap(d.workloads[e.System].Keys...).Get("cores"); limit != nil {
-		cores, _ = strconv.ParseFloat(limit.Text, 64) // a reader has written it
+		cores, _ = strconv.ParseFloat(limit.Text, 64) // the importer formatted this number itself
 	}
-	rate, length := max(e.Rate, callgraph.RateGuessed), guessedTime // an answer may yet bring it requests
+	rate, length := max(e.Rate, callgraph.RateGuessed), guessedTime // a correction may add calls to an idle service
 	for length > time.Microsecond && rate*length.Seconds() > guessedUtilisationMax*cores {
 		length /= 10
 	}

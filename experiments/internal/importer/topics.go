@@ -10,30 +10,42 @@ import (
 // consumersMax bounds the machines that a group adds to a scenario.
 const consumersMax = 200
 
-// consumers lets each service that reads a topic keep up with it.
-func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
-	var groups keys
-	names, partitions := callgraph.Names{"broker": true, "controller": true, "partition": true, "offsets": true, "leader": true, "balancer": true}, int64(1)
+const (
+	// consumerHeadroom is the ratio of consumers to the mean number of messages in progress. It is a heuristic.
+	consumerHeadroom = 3
+	// prefetchMin is the smallest guessed prefetch count.
+	prefetchMin = 100
+	// prefetchMax is the largest guessed prefetch count.
+	prefetchMax = 100_000
+)
+
+// consumers adds the consumers of the topic s to k, with enough concurrency to keep up with its messages. A log
+// gets one consumer group per service. A queue has only one consuming service, which it calls directly.
+func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
+	var groups mapBuilder
+	// These words already select machines of a log, so no group can use them as its name.
+	names := callgraph.Names{"broker": true, "controller": true, "partition": true, "offsets": true, "leader": true, "balancer": true}
+	partitions := int64(1)
 	for _, e := range s.Consumers {
-		var call, calls, group keys
+		var call, calls, group mapBuilder
 		if hasEndpoints(e.System) {
-			call.say("do", e.Name)
+			call.setText("do", e.Name)
 		}
 		calls.set(e.System.Name, call.node())
-		needed := int64(math.Ceil(3 * s.Endpoints[0].Rate * d.handling(e)))
+		needed := int64(math.Ceil(consumerHeadroom * s.Endpoints[0].Rate * d.secondsPerMessage(e)))
 		if kind != "kafka" && kind != "log" {
 			if k.set("calls", calls.node()); kind != "rabbitmq" {
-				k.set("prefetch", d.capacity(number(int64(min(roundUp(float64(max(100, 2*needed))), 100_000))), "traces show no limit"))
+				k.set("prefetch", d.capacityGuess(formatInt(int64(min(roundUp(float64(max(prefetchMin, 2*needed))), prefetchMax))), "traces show no limit"))
 			}
 			return
 		}
-		count := document.NewText(number(max(e.System.Machines, 1)))
+		count := document.NewText(formatInt(max(e.System.Machines, 1)))
 		if needed > max(e.System.Machines, 1) {
-			count = d.capacity(number(min(needed, consumersMax)), "enough for the load")
+			count = d.capacityGuess(formatInt(min(needed, consumersMax)), "enough for the load")
 		}
-		if d.untraced[e.System] { // a single one would count the failure of the service a second time
+		if d.untraced[e.System] { // a single consumer would report the service's single point of failure twice
 			needed = min(max(2, d.workloads[e.System].Machines), consumersMax)
-			count = d.explained(number(needed), "they only fetch for "+e.System.Name+", which fails by itself")
+			count = d.explained(formatInt(needed), "they only fetch for "+e.System.Name+", which fails by itself")
 		}
 		if partitions = max(partitions, e.System.Machines, min(needed, consumersMax)); count.Text != "1" {
 			group.set("consumers", count)
@@ -43,19 +55,20 @@ func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
 		}
 		groups.set(groupName(names, e.System.Name), group.node())
 	}
-	if d.untraced[s] && losesPartitions(d.workloads[s]) { // guessed ones would turn its outage into a partial one
+	if d.untraced[s] && losesPartitions(d.workloads[s]) { // guessed partitions would make a full outage look partial
 		partitions = 1
 	}
 	if partitions > 1 {
-		k.set("partitions", d.capacity(number(partitions), "one for each consumer"))
+		k.set("partitions", d.capacityGuess(formatInt(partitions), "one for each consumer"))
 	}
 	if groups != nil {
 		k.set("groups", groups.node())
 	}
 }
 
-// handling returns the seconds that a consumer needs for a message in the scenario, where it makes all calls of its batch.
-func (d *draft) handling(e *callgraph.Endpoint) float64 {
+// secondsPerMessage estimates how long consumer e takes for one simulated message. In the simulation, each message
+// makes all the calls that its batch made in the traces.
+func (d *draft) secondsPerMessage(e *callgraph.Endpoint) float64 {
 	trip, calls := 2*d.Link.Mean()/1e9, 0.0
 	for _, c := range e.Calls {
 		calls += c.Chance * (trip + c.To.Latency.Seconds())
@@ -63,7 +76,8 @@ func (d *draft) handling(e *callgraph.Endpoint) float64 {
 	return trip + e.Latency.Seconds() + calls
 }
 
-// groupName ends in no digit, because a selector would take that for the number of a consumer.
+// groupName reserves and returns a consumer group name for a service. The name never ends in a digit, which a
+// machine selector would parse as the number of a consumer.
 func groupName(names callgraph.Names, service string) string {
 	for name := service; ; name += "-group" {
 		if last := name[len(name)-1]; !names[name] && (last < '0' || last > '9') {

@@ -12,9 +12,10 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// infer returns the graph of some spans. Its endpoints stay whole if the corrections are written for
-// that, because they would otherwise reach only a part of the requests.
-func (c corrected) infer(traced []spans.Span) (*callgraph.Graph, error) {
+// infer returns the call graph of the spans. Normally it splits endpoints whose dependencies vary with the caller.
+// It splits none if the corrections were written for an unsplit endpoint, because they would then apply to only
+// some of its requests.
+func (c correctionList) infer(traced []spans.Span) (*callgraph.Graph, error) {
 	split, err := callgraph.Infer(traced)
 	if err != nil || len(c) == 0 || len(split.Parts) == 0 || c.namesOneOf(split.Parts) {
 		return split, err
@@ -37,14 +38,16 @@ func (c corrected) infer(traced []spans.Span) (*callgraph.Graph, error) {
 	return split, nil
 }
 
-// namesOneOf also finds the calls and branches that are named after a part.
-func (c corrected) namesOneOf(parts []*callgraph.Endpoint) bool {
+// namesOneOf reports whether the corrections mention an endpoint created by splitting. It matches substrings, to
+// include the calls and branches named after that endpoint.
+func (c correctionList) namesOneOf(parts []*callgraph.Endpoint) bool {
 	return slices.ContainsFunc(c, func(one correction) bool {
 		text := strings.Join(slices.Concat(one.path, one.names), " ")
 		return slices.ContainsFunc(parts, func(part *callgraph.Endpoint) bool { return strings.Contains(text, part.Name) })
 	})
 }
 
+// treeOf returns the scenario tree for a graph alone, without manifests or corrections.
 func treeOf(g *callgraph.Graph) *document.Node { return newDraft(merge(g, nil, nil)).scenario() }
 
 // splitting has a scenario before and after its endpoints are split.
@@ -64,7 +67,8 @@ func (s splitting) isAssumedBy(c correction) bool {
 // endpointKeys move below endpoints when a service gets a second one.
 var endpointKeys = []string{"service", "service-after", "errors", "calls"}
 
-// changesMeaning tells whether a correction is about the endpoint that a part is taken from, or about a call that it divides.
+// changesMeaning reports whether splitting off part would change what c applies to. That happens if c concerns the
+// original endpoint, or a call that the split divides.
 func (s splitting) changesMeaning(c correction, part *callgraph.Endpoint) bool {
 	service := part.System.Name
 	hadEndpoints := yamledit.At(s.before, "systems", service, "endpoints") != nil
@@ -87,7 +91,7 @@ func (s splitting) changesMeaning(c correction, part *callgraph.Endpoint) bool {
 	return name == service // a new call
 }
 
-// callsTo returns the names of those of some calls that lead to a service.
+// callsTo returns the names of the entries in a `calls` map that target the service.
 func callsTo(service string, calls *document.Node) (names []string) {
 	for _, e := range yamledit.Entries(calls) {
 		if e.Key.Text == service || yamledit.Spelled(e.Value.Get("to")) == service {
@@ -97,7 +101,8 @@ func callsTo(service string, calls *document.Node) (names []string) {
 	return names
 }
 
-// findUnsplit withholds the all-clear where an endpoint that stays whole may hide a single point of failure.
+// findUnsplit records a gap for each endpoint that should have been split but was not, because it may hide a
+// single point of failure.
 func (m *model) findUnsplit() {
 	for _, u := range m.Unsplit {
 		call := workload.MissingCall{Name: u.Needed.Name, Why: "some kinds of request may always need " + u.Needed.Name + ", but the scenario leaves that to chance", OfRedundancy: true}

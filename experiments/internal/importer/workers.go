@@ -9,8 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// handover is a call that stands for jobs which go through a store, as those of Sidekiq go through Redis.
-type handover struct{ producer, store, worker *callgraph.System }
+// jobQueue records that a producer passes jobs to a worker through a store, as Sidekiq does through Redis. The
+// scenario models this as an asynchronous call from the producer to the worker.
+type jobQueue struct{ producer, store, worker *callgraph.System }
 
 var producerName = regexp.MustCompile(`producer|publisher|(^|[-_])api($|[-_])`)
 
@@ -21,23 +22,26 @@ func (m *model) mayConsume(s *callgraph.System) bool {
 	return hasBroker && !m.isBacking(s) && (m.role(s) == workload.Worker || m.role(s) == workload.Server && !isFront)
 }
 
-// feedWorkers gives work to the services that no request reaches, from the brokers and stores that one does reach.
-// It leaves the rates of all endpoints set.
+// feedWorkers connects the untraced services that receive no requests, as consumers of a broker or as job workers
+// of a store that is in use. On return, the rates of all endpoints are up to date.
 func (m *model) feedWorkers() {
 	for isFed := true; isFed; { // a worker may produce for another
 		m.Spread()
 		isFed = false
 		for _, s := range roots(m.Systems) {
-			if m.untraced[s] && s.Kind == callgraph.Service && !reached(s) && (m.subscribe(s) || m.handOver(s)) {
+			isIdleService := m.untraced[s] && s.Kind == callgraph.Service && !reached(s)
+			if isIdleService && (m.subscribe(s) || m.addJobQueue(s)) {
 				isFed = true
 			}
 		}
 	}
 }
 
-// subscribe turns a service's call of a broker around, and tells whether there was one.
+// subscribe makes s a consumer of a broker that it was assumed to publish to, and reports whether it did. An
+// address alone does not show the direction. Calls from s that lead back to the broker are dropped to avoid a
+// cycle.
 func (m *model) subscribe(s *callgraph.System) bool {
-	brokers := only(callees(s), func(to *callgraph.System) bool {
+	brokers := filter(callees(s), func(to *callgraph.System) bool {
 		return to.Topic && m.untraced[to] && reached(to) && !m.corrected.touches("systems", s.Name, "calls", to.Name)
 	})
 	if len(brokers) == 0 || !m.mayConsume(s) {
@@ -55,21 +59,22 @@ func (m *model) subscribe(s *callgraph.System) bool {
 	return true
 }
 
-// handOver lets a service that shares a store with a worker call it without waiting, and tells whether there is one.
-func (m *model) handOver(worker *callgraph.System) bool {
+// addJobQueue looks for a service that shares a store with the worker, preferably Redis, and adds an asynchronous
+// call from that service to the worker. It reports whether it found one.
+func (m *model) addJobQueue(worker *callgraph.System) bool {
 	if m.role(worker) != workload.Worker {
 		return false
 	}
-	stores := only(callees(worker), func(s *callgraph.System) bool { return s.Kind != callgraph.Service && reached(s) })
+	stores := filter(callees(worker), func(s *callgraph.System) bool { return s.Kind != callgraph.Service && reached(s) })
 	slices.SortStableFunc(stores, func(a, b *callgraph.System) int { return spans.CompareBool(a.Kind != "redis", b.Kind != "redis") })
 	for _, store := range stores {
-		producers := only(m.entriesFirst(), func(s *callgraph.System) bool {
+		producers := filter(m.entriesFirst(), func(s *callgraph.System) bool {
 			mayProduce := m.untraced[s] && reached(s) && m.role(s) == workload.Server && s.Kind == callgraph.Service
 			return mayProduce && slices.Contains(callees(s), store) && !leadsTo(worker, s, map[*callgraph.System]bool{})
 		})
 		if len(producers) > 0 {
 			addCall(producers[0], worker, callgraph.Policy{Detached: true})
-			m.handovers = append(m.handovers, handover{producers[0], store, worker})
+			m.jobQueues = append(m.jobQueues, jobQueue{producers[0], store, worker})
 			return true
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // nameWidth leaves room for the numbers of an entry point in 80 columns.
 const nameWidth = 22
 
-// Imported is the answer of import, and what it prints with --json.
+// Imported is the result of nines import, and the document that --json prints.
 type Imported struct {
 	Tool    string `json:"tool"`
 	Output  string `json:"output,omitempty"`  // the file that has the scenario
@@ -31,7 +31,12 @@ type Imported struct {
 	*importer.Import
 }
 
-// NewImported judges the fit as a whole. Entry points with too few traces count only if they have a tenth of them.
+// fitsPerUndecided is the ratio of fitting to undecided requests above which the whole import fits. It keeps a few
+// rare endpoints from making the result undecided.
+const fitsPerUndecided = 9
+
+// NewImported returns the result with the overall status of the fit. It differs if any entry point differs. It
+// fits if the entry points that fit have over 90% of the compared requests, and is otherwise undecided.
 func NewImported(tool, output, refused string, made *importer.Import) *Imported {
 	out, requests := &Imported{Tool: tool, Output: output, Status: importer.Undecided, Refused: refused, Import: made}, map[string]int{}
 	for _, f := range made.Fit {
@@ -39,7 +44,7 @@ func NewImported(tool, output, refused string, made *importer.Import) *Imported 
 	}
 	if requests[importer.Differs] > 0 {
 		out.Status = importer.Differs
-	} else if requests[importer.Fits] > 9*requests[importer.Undecided] {
+	} else if requests[importer.Fits] > fitsPerUndecided*requests[importer.Undecided] {
 		out.Status = importer.Fits
 	}
 	return out
@@ -84,9 +89,9 @@ func (m *Imported) Headline() string {
 
 func entryName(f importer.Fit) string { return strings.TrimSpace(f.System + " " + f.Endpoint) }
 
-// Tell prints what import prints.
+// Tell writes the import report: the headline, open questions, the comparison with the traces, guesses and notes.
 func (m *Imported) Tell(p *Page) {
-	const shown = 12
+	const shown = 12 // later entry points are listed only if they do not fit
 	say := func(sentences string) { p.Verbatim(p.Wrap(sentences, p.Style.Width)) }
 	p.Heading(p.Wrap(m.Headline(), p.Style.Width))
 	m.tellDoubts(p)
@@ -139,6 +144,8 @@ func (m *Imported) Gaps() (sentences []string) {
 	return append(sentences, "The sources cannot show: "+strings.Join(m.Unknown, "; ")+".")
 }
 
+// fitRow returns the table row of an entry point. Each cell is "traced|simulated", with * if the two differ too
+// much.
 func fitRow(f importer.Fit) table.Row {
 	name := f.System
 	if f.Endpoint != "" {
@@ -169,7 +176,7 @@ func fitRow(f importer.Fit) table.Row {
 	return row
 }
 
-// short has three digits, or two of a number below 1.
+// short formats v with no decimals from 100 up, one decimal from 1 up, and two significant digits below 1.
 func short(v float64) string {
 	decimals := 0
 	if v > 0 && v < 1 {

@@ -13,9 +13,9 @@ import (
 // questionColumns is the width of a question in its file.
 const questionColumns = 96
 
-// QuestionsText returns the file of the open questions. command is the import that reads the answers,
-// and corrections the file for them, if the user has one already.
-// Prose has two marks, so that the file stays valid if an editor takes one from each line.
+// QuestionsText returns the contents of the questions file. command is the import command that applies the
+// answers, and corrections is the user's existing corrections file, or "". Prose lines start with ##, so the file
+// remains valid YAML if the user uncomments every line.
 func (m *Imported) QuestionsText(command, corrections string) string {
 	var b strings.Builder
 	b.WriteString("## What the files cannot tell, the most important first. Each answer is a guess:\n")
@@ -42,15 +42,16 @@ func (m *Imported) QuestionsText(command, corrections string) string {
 	return b.String()
 }
 
+// blocking returns the questions about possibly missing calls.
 func (m *Imported) blocking() []importer.Question {
 	return slices.DeleteFunc(slices.Clone(m.Questions), func(q importer.Question) bool { return !q.Blocks })
 }
 
-// questionsShown is how many the report has. Their file has all.
+// questionsShown is the most questions that the report lists. The questions file has all of them.
 const questionsShown = 5
 
-// Doubts returns what a reader must know before any answer: which description was read, and which questions
-// withhold an all-clear. Each is a heading with its items.
+// Doubts returns the caveats that precede any result: which input was selected, and the questions about possibly
+// missing calls. The first element of each list is its heading.
 func (m *Imported) Doubts() (lists [][]input.Choice) {
 	if m.Choices != nil {
 		lists = append(lists, m.Choices)
@@ -68,7 +69,7 @@ func (m *Imported) Doubts() (lists [][]input.Choice) {
 	return lists
 }
 
-// DoubtLines returns the doubts for a place without layout.
+// DoubtLines returns the items of Doubts as plain lines.
 func (m *Imported) DoubtLines() (lines []string) {
 	for _, doubt := range slices.Concat(m.Doubts()...) {
 		lines = append(lines, strings.TrimSpace(doubt.Text+" "+doubt.Command))

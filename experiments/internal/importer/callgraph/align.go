@@ -7,24 +7,25 @@ import (
 	"slices"
 )
 
-// align finds the slots of a visit that lacks some. It takes those whose usual counts add up to the visit's,
-// and then those that fit the order of the other calls. Without the call between them, two runs look like one.
-// If several choices fit, the slots win that were the only choice most often.
+// align assigns call sites to the runs of a visit that skipped some sites, and returns the assigned runs. If a
+// program calls A, B, A and a visit calls A only once, that call could come from either site. For each callee,
+// align tries every subset of its sites. It prefers the subset that matches the usual call order, then one that
+// matches the usual call counts, and then the one that was the unique best for the most visits.
 func (s *sequence) align(runs []run) []run {
 	for {
-		i := slices.IndexFunc(runs, func(r run) bool { return r.slot == nil })
+		i := slices.IndexFunc(runs, func(r run) bool { return r.site == nil })
 		if i < 0 {
 			return runs
 		}
 		var best []run
 		to, bestScore, bestVotes, bestMask, tied := runs[i].to, math.MinInt, 0, uint(0), false
-		slots := s.slots[to]
-		for mask := uint(1); mask < 1<<len(slots); mask++ {
-			tried, exact := fill(runs, slots, mask)
+		sites := s.sites[to]
+		for mask := uint(1); mask < 1<<len(sites); mask++ {
+			tried, exact := assignSubset(runs, sites, mask)
 			if tried == nil {
 				continue
 			}
-			score, votes := s.agreement(tried, to), s.votes[choice{to, mask}]
+			score, votes := s.orderScore(tried, to), s.votes[siteSet{to, mask}]
 			if exact {
 				score++
 			}
@@ -36,38 +37,40 @@ func (s *sequence) align(runs []run) []run {
 			}
 		}
 		if runs = best; !tied {
-			s.votes[choice{to, bestMask}]++
+			s.votes[siteSet{to, bestMask}]++
 		}
 	}
 }
 
-// choice is a set of the slots of an endpoint.
-type choice struct {
+// siteSet is a subset of the call sites that call the endpoint to. Bit i of mask stands for the i-th site.
+type siteSet struct {
 	to   *Endpoint
 	mask uint
 }
 
-// fill gives the runs to an endpoint the slots in a mask. It returns nil if they do not fit,
-// and tells whether each slot has its usual count.
-func fill(runs []run, slots []*slot, mask uint) (filled []run, exact bool) {
-	split := bits.OnesCount(mask) > countRuns(runs)[slots[0].to]
+// assignSubset assigns the call sites selected by mask, in order, to the runs that call their endpoint. If there
+// are more sites than runs, it splits runs, because two runs look like one when the call between them is skipped.
+// It returns nil if no assignment is possible. exact reports whether every site got its usual number of calls.
+func assignSubset(runs []run, sites []*callSite, mask uint) (filled []run, exact bool) {
+	split := bits.OnesCount(mask) > countRuns(runs)[sites[0].to]
 	exact = true
 	for _, r := range runs {
-		for r.to == slots[0].to && r.count > 0 {
+		for r.to == sites[0].to && r.count > 0 {
 			if mask == 0 {
 				return nil, false
 			}
 			part := r
 			part.split = split
-			part.slot, mask = slots[bits.TrailingZeros(mask)], mask&(mask-1)
-			if split && part.slot.usual < r.count {
-				part.count = part.slot.usual
+			part.site, mask = sites[bits.TrailingZeros(mask)], mask&(mask-1)
+			if split && part.site.usual < r.count {
+				part.count = part.site.usual
 				part.end, part.busy = r.start+(r.end-r.start)/r.count*part.count, r.busy/r.count*part.count
 			}
-			exact = exact && part.count == part.slot.usual
-			filled, r.start, r.count, r.busy = append(filled, part), part.end, r.count-part.count, r.busy-part.busy
+			exact = exact && part.count == part.site.usual
+			filled = append(filled, part)
+			r.start, r.count, r.busy = part.end, r.count-part.count, r.busy-part.busy
 		}
-		if r.to != slots[0].to {
+		if r.to != sites[0].to {
 			filled = append(filled, r)
 		}
 	}
@@ -78,12 +81,17 @@ func fill(runs []run, slots []*slot, mask uint) (filled []run, exact bool) {
 	return filled, exact
 }
 
-// agreement is lower for each run to an endpoint that stands on the wrong side of another.
-func (s *sequence) agreement(runs []run, to *Endpoint) (score int) {
+// inversionPenalty makes one pair of calls in the wrong order outweigh the single point that align gives for exact
+// counts.
+const inversionPenalty = 2
+
+// orderScore returns 0 if the runs that call the endpoint to are in their usual order relative to the other runs,
+// and subtracts a penalty for each inverted pair.
+func (s *sequence) orderScore(runs []run, to *Endpoint) (score int) {
 	for i, a := range runs {
 		for _, b := range runs[i+1:] {
-			if p := s.pairs[[2]*slot{b.slot, a.slot}]; (a.to == to) != (b.to == to) && p.waits() {
-				score -= 2
+			if p := s.pairs[[2]*callSite{b.site, a.site}]; (a.to == to) != (b.to == to) && p.isSequential() {
+				score -= inversionPenalty
 			}
 		}
 	}

@@ -7,13 +7,14 @@ import (
 	"slices"
 )
 
-// branchesExact is how many of a choice's commonest patterns always get a branch.
+// branchesExact is how many of the most common patterns of a choice always get their own branch. It is a heuristic
+// that keeps the scenario readable.
 const branchesExact = 16
 
 // Choice is a set of branches of which each request takes one. The commonest comes first.
 type Choice []*Branch
 
-// Branch is one way through an endpoint. Its calls name it.
+// Branch is one code path through an endpoint, taken by Share of its requests. Calls refer to it in [Call.When].
 type Branch struct{ Share float64 }
 
 // ChanceInBranches returns the chance of a call among the requests that take one of its branches.
@@ -25,17 +26,19 @@ func (c Call) ChanceInBranches() float64 {
 	return c.Chance / cmp.Or(taking, 1)
 }
 
-// pattern is a set of slots, and how many visits have just these of their group.
+// pattern is one traced combination of the call sites in a group.
 type pattern struct {
-	slots  []int // places in the group
-	visits int
+	sites  []int // indexes into the group
+	visits int   // how many visits reached exactly these sites of the group
 }
 
-// addChoice gives the calls of a group of slots their branches. A single call needs only its chance.
-func (e *Endpoint) addChoice(group []*slot, visits int) {
+// addChoice turns a group of correlated call sites into a Choice, with one branch for each traced combination, and
+// records the branches in the calls. visits is the total number of visits. A single call needs no choice, because
+// its probability describes it fully.
+func (e *Endpoint) addChoice(group []*callSite, visits int) {
 	var calls []*Call
 	for i := range e.Calls {
-		if slices.Contains(group, e.Calls[i].slot) {
+		if slices.Contains(group, e.Calls[i].site) {
 			calls = append(calls, &e.Calls[i])
 		}
 	}
@@ -43,34 +46,34 @@ func (e *Endpoint) addChoice(group []*slot, visits int) {
 		return
 	}
 	var choice Choice
-	branches, taking := map[*slot][]*Branch{}, map[*slot]int{}
+	branches, taking := map[*callSite][]*Branch{}, map[*callSite]int{}
 	for _, p := range joinRarePatterns(patternsOf(group, visits), group) {
 		b := &Branch{Share: float64(p.visits) / float64(visits)}
 		choice = append(choice, b)
-		for _, i := range p.slots {
+		for _, i := range p.sites {
 			branches[group[i]] = append(branches[group[i]], b)
 			taking[group[i]] += p.visits
 		}
 	}
 	for _, c := range calls {
-		c.When = branches[c.slot]
-		c.Chance *= float64(taking[c.slot]) / float64(len(c.slot.visits))
+		c.When = branches[c.site]
+		c.Chance *= float64(taking[c.site]) / float64(len(c.site.visits))
 	}
 	e.Choices = append(e.Choices, choice)
 }
 
-// patternsOf returns those of a group, the commonest first.
-func patternsOf(group []*slot, visits int) (all []pattern) {
+// patternsOf returns the traced combinations of the call sites in group, the most common first.
+func patternsOf(group []*callSite, visits int) (all []pattern) {
 	places := map[string]int{}
 	var key []byte
-	for _, slots := range slotsByVisit(group, visits) {
+	for _, sites := range sitesByVisit(group, visits) {
 		key = key[:0]
-		for _, i := range slots {
+		for _, i := range sites {
 			key = binary.AppendUvarint(key, uint64(i))
 		}
 		if _, known := places[string(key)]; !known {
 			places[string(key)] = len(all)
-			all = append(all, pattern{slots: slots})
+			all = append(all, pattern{sites: sites})
 		}
 		all[places[string(key)]].visits++
 	}
@@ -80,17 +83,18 @@ func patternsOf(group []*slot, visits int) (all []pattern) {
 
 func commonestFirst(a, b pattern) int { return cmp.Compare(b.visits, a.visits) }
 
-// joinRarePatterns keeps a choice short, by error diffusion. The visits of a rare pattern go to the
-// kept one that best makes up for the calls lost so far. Each branch remains a traced pattern, so all
-// branches need what all visits did.
-func joinRarePatterns(all []pattern, group []*slot) []pattern {
+// joinRarePatterns reduces the number of branches by error diffusion. It reassigns the visits of each rare pattern
+// to the kept pattern that best offsets the accumulated error in call counts. A rare pattern is kept if
+// reassigning it would make that error too large. Every branch remains a traced pattern, so a dependency of all
+// visits stays a dependency of all branches.
+func joinRarePatterns(all []pattern, group []*callSite) []pattern {
 	kept := slices.Clone(all[:min(len(all), branchesExact)])
 	lost := make(shortfall, len(group))
 	for _, rare := range all[len(kept):] {
 		after := slices.Clone(lost)
-		after.add(rare.slots, rare.visits)
-		best := after.bestRemedy(kept, rare.visits)
-		if after.add(best.slots, -rare.visits); after.isWithinNoise(group) {
+		after.add(rare.sites, rare.visits)
+		best := after.bestSubstitute(kept, rare.visits)
+		if after.add(best.sites, -rare.visits); after.isWithinNoise(group) {
 			lost, best.visits = after, best.visits+rare.visits
 		} else {
 			kept = append(kept, rare)
@@ -100,21 +104,22 @@ func joinRarePatterns(all []pattern, group []*slot) []pattern {
 	return kept
 }
 
-// shortfall has for each slot of a group how many visits it has lost.
+// shortfall holds, for each call site of a group, how many visits it has lost through merging patterns. A negative
+// number is a surplus.
 type shortfall []int
 
-func (s shortfall) add(slots []int, visits int) {
-	for _, i := range slots {
+func (s shortfall) add(sites []int, visits int) {
+	for _, i := range sites {
 		s[i] += visits
 	}
 }
 
-// bestRemedy returns the pattern that leaves the least sum of squares if it gets some more visits.
-func (s shortfall) bestRemedy(patterns []pattern, visits int) (best *pattern) {
+// bestSubstitute returns the pattern that minimizes the sum of squared shortfalls when it gains the given visits.
+func (s shortfall) bestSubstitute(patterns []pattern, visits int) (best *pattern) {
 	least := math.MaxInt
 	for i, p := range patterns {
 		change := 0
-		for _, j := range p.slots {
+		for _, j := range p.sites {
 			change += visits - 2*s[j]
 		}
 		if change < least {
@@ -124,8 +129,8 @@ func (s shortfall) bestRemedy(patterns []pattern, visits int) (best *pattern) {
 	return best
 }
 
-// isWithinNoise tells whether each count is off by at most half the standard deviation of such a count.
-func (s shortfall) isWithinNoise(group []*slot) bool {
+// isWithinNoise reports whether the error in each site's visit count is at most half a Poisson standard deviation.
+func (s shortfall) isWithinNoise(group []*callSite) bool {
 	for i, a := range group {
 		if math.Abs(float64(s[i])) > math.Sqrt(float64(len(a.visits)))/2 {
 			return false

@@ -9,40 +9,49 @@ import (
 )
 
 const (
-	runsMax  = 4    // of one visit to one endpoint; more are a loop, and count as one
-	timesMax = 1000 // that a scenario takes
-	pairsMax = 5_000_000
+	runsMax  = 4         // more runs from one visit to one endpoint are treated as a loop, with one call site
+	timesMax = 1000      // the largest value that a scenario accepts for `times`
+	pairsMax = 5_000_000 // bounds the work of countPairs, which samples the visits beyond this
 )
 
-type slot struct {
+// callSite is a place in the traced program that calls an endpoint, with statistics over the runs assigned to it.
+type callSite struct {
 	use
-	nth      int     // among the slots of its endpoint
-	counts   []int64 // of the visits that have it
-	usual    int64   // its count in the visits that have all slots of its endpoint
-	repeated int     // runs with several calls
-	lanes    float64 // the sum over these of the mean number of calls under way
-	limited  int     // those of them in which a call began after another had ended
-	position float64 // the sum of its places among the runs of a visit
+	nth         int     // its index among the sites that call the same endpoint
+	counts      []int64 // the number of calls in each visit that reached it
+	usual       int64   // the number of calls in the first visit that reached all sites of the same callee
+	repeated    int     // how many runs had several calls
+	concurrency float64 // the mean number of calls in flight, summed over the repeated runs
+	limited     int     // how many repeated runs started a call after another had ended, as a worker pool does
+	position    float64 // its index among the runs of a visit, summed over the visits
 }
 
-// pair counts the visits that have two slots.
-type pair struct{ both, first, serial int }
+// pair records the relative order of two call sites, A and B.
+type pair struct {
+	both   int // visits that reached both sites
+	first  int // those in which A started first
+	serial int // those in which A also ended before B started
+}
 
-// waits tells whether the second slot nearly always begins after the first has ended.
-func (p pair) waits() bool { return p.both > 0 && 10*p.serial >= 9*p.both }
+// nearlyAll reports whether part is at least 90% of total. This heuristic tolerates a few irregular traces.
+func nearlyAll(part, total int) bool { return 10*part >= 9*total }
 
-// sequence is the work of finding the calls of an endpoint.
+// isSequential reports whether B nearly always starts after A has ended.
+func (p pair) isSequential() bool { return p.both > 0 && nearlyAll(p.serial, p.both) }
+
+// sequence holds the working state for inferring the call order of one endpoint.
 type sequence struct {
 	policyOf func(*Endpoint) Policy
-	runs     [][]run // by visit
-	slots    map[*Endpoint][]*slot
-	pairs    map[[2]*slot]pair
-	votes    map[choice]int
+	runs     [][]run                   // by visit
+	sites    map[*Endpoint][]*callSite // by callee, in program order
+	pairs    map[[2]*callSite]pair
+	votes    map[siteSet]int // how often align found each subset to be the unique best
 }
 
-// findCalls goes by the visits that succeeded, because a failure cuts the calls short.
+// findCalls sets e.Calls and e.Choices. It uses the successful visits, because a failed visit may have stopped
+// before making all its calls. A failed visit is used only if it calls an endpoint that no successful visit calls.
 func (e *Endpoint) findCalls(needs []need) {
-	s := &sequence{policyOf: e.policyOf, slots: map[*Endpoint][]*slot{}, pairs: map[[2]*slot]pair{}, votes: map[choice]int{}}
+	s := &sequence{policyOf: e.policyOf, sites: map[*Endpoint][]*callSite{}, pairs: map[[2]*callSite]pair{}, votes: map[siteSet]int{}}
 	known := map[*Endpoint]bool{}
 	for _, v := range e.visits {
 		if !v.failed {
@@ -58,7 +67,7 @@ func (e *Endpoint) findCalls(needs []need) {
 		}
 	}
 	s.assign()
-	var stage []*slot
+	var stage []*callSite
 	order := s.ordered()
 	for i, next := range order {
 		policy := e.policyOf(next.to)
@@ -69,17 +78,18 @@ func (e *Endpoint) findCalls(needs []need) {
 		if !policy.Detached {
 			stage = append(stage, next)
 		}
-		e.Calls = append(e.Calls, next.calls(Call{To: next.to, Together: together, Policy: policy, slot: next}, len(s.runs))...)
+		e.Calls = append(e.Calls, next.calls(Call{To: next.to, Together: together, Policy: policy, site: next}, len(s.runs))...)
 	}
 	e.findChoices(order, len(s.runs), needs)
 }
 
-// assign gives each run its slot. An endpoint has as many slots as visits have runs to it.
+// assign creates the call sites, assigns one to every run, and collects their statistics. Visits that reached all
+// sites of a callee are unambiguous, so they establish the usual order. The other visits are aligned with it.
 func (s *sequence) assign() {
 	most := s.mostRuns()
 	for to, n := range most {
 		for nth := range n {
-			s.slots[to] = append(s.slots[to], &slot{use: use{to: to}, nth: nth})
+			s.sites[to] = append(s.sites[to], &callSite{use: use{to: to}, nth: nth})
 		}
 	}
 	var incomplete []int
@@ -93,13 +103,14 @@ func (s *sequence) assign() {
 		next := map[*Endpoint]int{}
 		for j := range runs {
 			if r := &runs[j]; counts[r.to] == most[r.to] {
-				r.slot, next[r.to] = s.slots[r.to][next[r.to]], next[r.to]+1
-				r.slot.usual = cmp.Or(r.slot.usual, r.count)
+				r.site = s.sites[r.to][next[r.to]]
+				next[r.to]++
+				r.site.usual = cmp.Or(r.site.usual, r.count)
 			}
 		}
 	}
 	s.countPairs()
-	for _, i := range incomplete { // for the votes
+	for _, i := range incomplete { // this first pass only collects the votes that break ties in the second
 		s.align(s.runs[i])
 	}
 	for _, i := range incomplete {
@@ -111,12 +122,15 @@ func (s *sequence) assign() {
 	}
 	for i, runs := range s.runs {
 		for j, r := range runs {
-			r.slot.visits = append(r.slot.visits, i)
-			r.slot.counts, r.slot.position = append(r.slot.counts, r.count), r.slot.position+float64(j)
-			if r.count > 1 && r.end > r.start && !r.split {
-				r.slot.repeated, r.slot.lanes = r.slot.repeated+1, r.slot.lanes+float64(r.busy)/float64(r.end-r.start)
+			r.site.visits = append(r.site.visits, i)
+			r.site.counts = append(r.site.counts, r.count)
+			r.site.position += float64(j)
+			showsConcurrency := r.count > 1 && r.end > r.start && !r.split
+			if showsConcurrency {
+				r.site.repeated++
+				r.site.concurrency += float64(r.busy) / float64(r.end-r.start)
 				if r.last > r.firstEnd+clockStep {
-					r.slot.limited++
+					r.site.limited++
 				}
 			}
 		}
@@ -131,7 +145,12 @@ func countRuns(runs []run) map[*Endpoint]int {
 	return counts
 }
 
-// mostRuns returns how many slots each endpoint needs. Endpoints that take turns again and again are a loop.
+// loopRunsMin is the number of runs from which alternating callees (A B A B A B) count as a loop. It is a
+// heuristic.
+const loopRunsMin = 3
+
+// mostRuns returns the number of call sites for each callee, which is the largest number of runs that one visit
+// has to it. A callee that appears to be called in a loop gets one site.
 func (s *sequence) mostRuns() map[*Endpoint]int {
 	most := map[*Endpoint]int{}
 	for _, runs := range s.runs {
@@ -141,19 +160,21 @@ func (s *sequence) mostRuns() map[*Endpoint]int {
 	}
 	often := 0
 	for _, n := range most {
-		if n >= 3 {
+		if n >= loopRunsMin {
 			often++
 		}
 	}
 	for to, n := range most {
-		if n > runsMax || n >= 3 && often > 1 {
+		alternates := n >= loopRunsMin && often > 1
+		if n > runsMax || alternates {
 			most[to] = 1
 		}
 	}
 	return most
 }
 
-// joinLoops moves the turns of a loop behind each other, where the first stands.
+// joinLoops merges all runs to a callee that has only one call site into the first of them, in place. most is the
+// result of mostRuns.
 func joinLoops(runs []run, most map[*Endpoint]int) []run {
 	first, kept := map[*Endpoint]int{}, runs[:0]
 	for _, r := range runs {
@@ -166,6 +187,8 @@ func joinLoops(runs []run, most map[*Endpoint]int) []run {
 	return kept
 }
 
+// countPairs records in s.pairs the relative order of every two call sites within a visit. It skips unassigned
+// runs.
 func (s *sequence) countPairs() {
 	work := 0
 	for _, runs := range s.runs {
@@ -174,43 +197,44 @@ func (s *sequence) countPairs() {
 	for i := 0; i < len(s.runs); i += 1 + work/pairsMax {
 		for j, a := range s.runs[i] {
 			for _, b := range s.runs[i][j+1:] {
-				if a.slot == nil || b.slot == nil {
+				if a.site == nil || b.site == nil {
 					continue
 				}
-				ab, ba := s.pairs[[2]*slot{a.slot, b.slot}], s.pairs[[2]*slot{b.slot, a.slot}]
+				ab, ba := s.pairs[[2]*callSite{a.site, b.site}], s.pairs[[2]*callSite{b.site, a.site}]
 				ab.both, ba.both, ab.first = ab.both+1, ba.both+1, ab.first+1
 				if !overlap(a.start, a.end, b.start, b.end) {
 					ab.serial++
 				}
-				s.pairs[[2]*slot{a.slot, b.slot}], s.pairs[[2]*slot{b.slot, a.slot}] = ab, ba
+				s.pairs[[2]*callSite{a.site, b.site}], s.pairs[[2]*callSite{b.site, a.site}] = ab, ba
 			}
 		}
 	}
 }
 
-// ordered puts next the slot that the fewest of the others usually precede. Of the slots of
-// different branches, one that overlaps the last comes first.
-func (s *sequence) ordered() (order []*slot) {
-	var left []*slot
-	for _, slots := range s.slots {
-		left = append(left, slots...)
+// ordered returns the call sites in program order. It is a topological sort that tolerates cycles: each step picks
+// the site with the fewest usual predecessors left. Ties, such as sites in different branches, go to a site that
+// overlaps the previous pick.
+func (s *sequence) ordered() (order []*callSite) {
+	var left []*callSite
+	for _, sites := range s.sites {
+		left = append(left, sites...)
 	}
-	precede := map[*slot]int{}
+	precede := map[*callSite]int{}
 	for between, p := range s.pairs {
 		if 2*p.first > p.both {
 			precede[between[1]]++
 		}
 	}
-	place := func(a *slot) float64 { return a.position / float64(len(a.counts)) }
-	beside := func(a *slot) bool { return s.overlaps(order[max(0, len(order)-1):], a) }
+	place := func(a *callSite) float64 { return a.position / float64(len(a.counts)) }
+	beside := func(a *callSite) bool { return s.overlaps(order[max(0, len(order)-1):], a) }
 	for len(left) > 0 {
-		next := slices.MinFunc(left, func(a, b *slot) int {
+		next := slices.MinFunc(left, func(a, b *callSite) int {
 			return cmp.Or(cmp.Compare(precede[a], precede[b]), spans.CompareBool(beside(b), beside(a)), cmp.Compare(place(a), place(b)),
 				cmp.Compare(a.to.System.Name, b.to.System.Name), cmp.Compare(a.to.Name, b.to.Name), cmp.Compare(a.nth, b.nth))
 		})
-		order, left = append(order, next), slices.DeleteFunc(left, func(a *slot) bool { return a == next })
+		order, left = append(order, next), slices.DeleteFunc(left, func(a *callSite) bool { return a == next })
 		for _, a := range left {
-			if p := s.pairs[[2]*slot{next, a}]; 2*p.first > p.both {
+			if p := s.pairs[[2]*callSite{next, a}]; 2*p.first > p.both {
 				precede[a]--
 			}
 		}
@@ -218,22 +242,24 @@ func (s *sequence) ordered() (order []*slot) {
 	return order
 }
 
-// continues tells whether the first of some slots belongs to a stage. One of another branch does if the stage goes on after it.
-func (s *sequence) continues(stage, rest []*slot) bool {
+// continues reports whether rest[0] starts together with the call sites in stage. If no visit reached both it and
+// the stage, it is in another branch, and the next site in rest that does occur with the stage decides.
+func (s *sequence) continues(stage, rest []*callSite) bool {
 	for i, next := range rest {
-		if slices.ContainsFunc(stage, func(member *slot) bool { return s.pairs[[2]*slot{member, next}].both > 0 }) {
+		if slices.ContainsFunc(stage, func(member *callSite) bool { return s.pairs[[2]*callSite{member, next}].both > 0 }) {
 			return s.overlaps(slices.Concat(stage, rest[:i]), next)
 		}
 	}
 	return false
 }
 
-// overlaps tells whether a slot begins with those of a stage. It does not if it nearly always waits for one of them.
-func (s *sequence) overlaps(stage []*slot, next *slot) bool {
+// overlaps reports whether next runs concurrently with stage: it occurs with at least one member, and is
+// sequential with none.
+func (s *sequence) overlaps(stage []*callSite, next *callSite) bool {
 	met := false
 	for _, member := range stage {
-		p := s.pairs[[2]*slot{member, next}]
-		if p.serial += s.pairs[[2]*slot{next, member}].serial; p.waits() { // in either order
+		p := s.pairs[[2]*callSite{member, next}]
+		if p.serial += s.pairs[[2]*callSite{next, member}].serial; p.isSequential() { // in either order
 			return false
 		}
 		met = met || p.both > 0
@@ -241,22 +267,39 @@ func (s *sequence) overlaps(stage []*slot, next *slot) bool {
 	return met
 }
 
-// calls returns the calls that give a slot its mean count.
-func (a *slot) calls(c Call, visits int) []Call {
+const (
+	// parallelAbove is the mean concurrency above which repeated calls count as parallel. These are all heuristics.
+	parallelAbove = 1.05
+	// countErrorMax is the relative difference between the median and the mean count up to which a count is constant.
+	countErrorMax = 0.03
+	// countSpreadMax is the ratio of the p90 to the p10 count up to which a count is constant.
+	countSpreadMax = 2
+	// workersMax is the largest worker pool that is written as one call per worker.
+	workersMax = 10
+)
+
+// calls returns the scenario calls that reproduce the mean number of calls made at this site. c is their template,
+// and visits is the total number of visits. A constant count gives one call, a varying count gives a base call
+// plus probabilistic extra calls, and a worker pool gives one concurrent call per worker. It sorts a.counts.
+func (a *callSite) calls(c Call, visits int) []Call {
 	counts := a.counts
 	c.Times, c.Chance = median(counts), float64(len(counts))/float64(visits)
 	var total int64
 	for _, n := range counts {
 		total += n
 	}
-	lanes := a.lanes / float64(max(1, a.repeated))
-	parallel := lanes > 1.05
-	if mean := float64(total) / float64(len(counts)); math.Abs(mean-float64(c.Times)) > 0.03*mean || quantile(counts, 0.9) > 2*quantile(counts, 0.1) {
+	concurrency := a.concurrency / float64(max(1, a.repeated))
+	parallel := concurrency > parallelAbove
+	mean := float64(total) / float64(len(counts))
+	countVaries := math.Abs(mean-float64(c.Times)) > countErrorMax*mean || quantile(counts, 0.9) > countSpreadMax*quantile(counts, 0.1)
+	if countVaries {
 		c.Times = counts[0]
-		return append([]Call{c.repeated(parallel)}, further(c, counts, visits, parallel)...)
+		return append([]Call{c.repeated(parallel)}, extraCalls(c, counts, visits, parallel)...)
 	}
-	// A few workers take the calls one by one.
-	if workers := int64(math.Ceil(lanes)); parallel && workers <= 10 && c.Times >= 2*workers && c.Chance == 1 && 10*a.limited >= 9*a.repeated {
+	workers := int64(math.Ceil(concurrency))
+	hasFewWorkers := parallel && workers <= workersMax && c.Times >= 2*workers
+	isWorkerPool := hasFewWorkers && c.Chance == 1 && nearlyAll(a.limited, a.repeated)
+	if isWorkerPool {
 		all := make([]Call, workers)
 		for i := range all {
 			all[i] = c
@@ -268,9 +311,13 @@ func (a *slot) calls(c Call, visits int) []Call {
 	return []Call{c.repeated(parallel)}
 }
 
-// further returns the calls beyond those that each visit makes. One call has the mean of their sorted counts. If these
-// spread more than it would, each of their binary digits is a call, which is exact for a geometric distribution.
-func further(c Call, counts []int64, visits int, parallel bool) (all []Call) {
+// steadyMomentRatio is the ratio E[X²]/E[X]² below which a count is treated as nearly constant. It is a heuristic.
+const steadyMomentRatio = 1.1
+
+// extraCalls returns probabilistic calls for the part of the sorted counts that exceeds their minimum, c.Times. If
+// the nonzero excess is nearly constant, one call reproduces its mean. Otherwise each binary digit of the excess
+// becomes an independent call, which is exact for a geometric distribution.
+func extraCalls(c Call, counts []int64, visits int, parallel bool) (all []Call) {
 	var sum, squares, some float64
 	for _, n := range counts {
 		extra := float64(n - c.Times)
@@ -278,12 +325,12 @@ func further(c Call, counts []int64, visits int, parallel bool) (all []Call) {
 	}
 	least, most := c.Times, counts[len(counts)-1]-c.Times
 	c.Together = parallel
-	if squares < 1.1*sum*sum/some || len(counts) < 20 {
+	if squares < steadyMomentRatio*sum*sum/some || len(counts) < shapeSamplesMin {
 		c.Times = int64(math.Ceil(sum / some))
 		c.Chance = sum / float64(c.Times) / float64(visits)
 		return []Call{c.repeated(parallel)}
 	}
-	const digits = 5
+	const digits = 5 // limits the number of extra calls
 	unit := 1 + most>>digits
 	for bit := range digits {
 		c.Times, c.Chance = unit<<bit, 0
@@ -297,6 +344,7 @@ func further(c Call, counts []int64, visits int, parallel bool) (all []Call) {
 	return all
 }
 
+// repeated returns c with Times capped at timesMax. It marks c as parallel only if c is repeated and awaited.
 func (c Call) repeated(parallel bool) Call {
 	c.Times, c.Parallel = min(c.Times, timesMax), parallel && c.Times > 1 && !c.Detached
 	return c

@@ -5,53 +5,55 @@ import (
 	"slices"
 )
 
+// Heuristic effect sizes, below which calls are treated as independent.
 const (
-	linkedLeast = 0.1   // by which one call must change the chance of another to count as linked to it
-	needOffMost = 0.005 // of an endpoint's requests, by which independent draws may miss those that need a system
+	correlationMin = 0.1   // how much one call must change the probability of another
+	needErrorMax   = 0.005 // the tolerated error in the share of requests that depend on a system
 )
 
-// grouping divides the slots that only some visits have into groups that are independent of each other.
+// grouping partitions the call sites that only some visits reach into mutually independent groups.
 type grouping struct {
-	slots  []*slot // in the order of their calls
-	labels []int   // of the group of each
-	visits int
+	sites  []*callSite // in the order of their calls
+	labels []int       // the group of each site, identified by the index of the group's first site
+	visits int         // the total number of visits
 }
 
-// findChoices makes a choice of each group of calls that depend on each other.
-func (e *Endpoint) findChoices(order []*slot, visits int, needs []need) {
+// findChoices adds a Choice for each group of correlated calls. If every request calls either A or B and both use
+// one database, independent draws would let some requests avoid the database, and hide a single point of failure.
+func (e *Endpoint) findChoices(order []*callSite, visits int, needs []need) {
 	g := grouping{visits: visits}
 	for _, a := range order {
 		if len(a.visits) < visits && !e.fallsBackTo(a.to) {
-			g.slots, g.labels = append(g.slots, a), append(g.labels, len(g.labels))
+			g.sites, g.labels = append(g.sites, a), append(g.labels, len(g.labels))
 		}
 	}
-	if len(g.slots) > 1 {
-		g.joinLinked()
+	if len(g.sites) > 1 {
+		g.joinCorrelated()
 		for _, n := range needs {
 			g.joinNeeding(func(to *Endpoint) float64 {
 				if !e.requires(to) {
 					return 0
 				}
-				return n.of(to)
+				return n.modelled(to)
 			})
 		}
-		g.joinNeeding(func(*Endpoint) float64 { return 1 }) // among many callees, no pair stands out
+		g.joinNeeding(func(*Endpoint) float64 { return 1 }) // detects "one of many callees", where no single pair is clearly correlated
 	}
 	for _, group := range g.groups() {
 		e.addChoice(group, visits)
 	}
 }
 
-// groups returns them in the order of their first slots.
-func (g *grouping) groups() [][]*slot {
-	all := make([][]*slot, len(g.slots))
-	for i, a := range g.slots {
+// groups returns the groups, ordered by their first call sites.
+func (g *grouping) groups() [][]*callSite {
+	all := make([][]*callSite, len(g.sites))
+	for i, a := range g.sites {
 		all[g.labels[i]] = append(all[g.labels[i]], a)
 	}
-	return slices.DeleteFunc(all, func(group []*slot) bool { return group == nil })
+	return slices.DeleteFunc(all, func(group []*callSite) bool { return group == nil })
 }
 
-// join makes one group of those of two slots.
+// join merges the groups of the call sites with indexes a and b.
 func (g *grouping) join(a, b int) {
 	kept, gone := min(g.labels[a], g.labels[b]), max(g.labels[a], g.labels[b])
 	for i := gone; i < len(g.labels) && kept != gone; i++ {
@@ -61,35 +63,38 @@ func (g *grouping) join(a, b int) {
 	}
 }
 
-// joinLinked joins the slots that come together more or less often than by chance.
-func (g *grouping) joinLinked() {
-	made, both := slotsByVisit(g.slots, g.visits), make([]int, len(g.slots))
-	for i, a := range g.slots {
+// joinCorrelated merges the groups of call sites that occur together significantly more or less often than
+// independent sites would.
+func (g *grouping) joinCorrelated() {
+	made, both := sitesByVisit(g.sites, g.visits), make([]int, len(g.sites))
+	for i, a := range g.sites {
 		clear(both)
 		for _, visit := range a.visits {
 			for _, j := range made[visit] {
 				both[j]++
 			}
 		}
-		for j, b := range g.slots {
-			if g.labels[i] != g.labels[j] && areLinked(len(a.visits), len(b.visits), both[j], g.visits) {
+		for j, b := range g.sites {
+			if g.labels[i] != g.labels[j] && areCorrelated(len(a.visits), len(b.visits), both[j], g.visits) {
 				g.join(i, j)
 			}
 		}
 	}
 }
 
-// areLinked is the G-test of independence, from how many of all visits have one slot, the other, and both.
-func areLinked(a, b, both, all int) bool {
+// areCorrelated applies the G-test of independence to two call sites. Its arguments count the visits that reached
+// the first site, those that reached the second, those that reached both, and all visits.
+func areCorrelated(a, b, both, all int) bool {
 	usual, with, without := float64(b)/float64(all), float64(both)/float64(a), float64(b-both)/float64(all-a)
-	return math.Abs(with-without) >= linkedLeast && surprise(with, usual, a)+surprise(without, usual, all-a) > beyondChance
+	return math.Abs(with-without) >= correlationMin && logLikelihoodRatio(with, usual, a)+logLikelihoodRatio(without, usual, all-a) > strongEvidence
 }
 
-// joinNeeding joins the slots that lead to something, if independent groups would give another share of
-// the visits that need it. If all visits do, that counts however few they are.
+// joinNeeding merges the groups of all call sites that lead to one dependency, if drawing the groups independently
+// would misstate the share of visits that need it. chance gives the probability that a call to an endpoint needs
+// the dependency. If every traced visit needs it, no significance test is applied.
 func (g *grouping) joinNeeding(chance func(*Endpoint) float64) {
 	var leading []int
-	for i, a := range g.slots {
+	for i, a := range g.sites {
 		if chance(a.to) > 0 {
 			leading = append(leading, i)
 		}
@@ -97,32 +102,32 @@ func (g *grouping) joinNeeding(chance func(*Endpoint) float64) {
 	if !slices.ContainsFunc(leading, func(i int) bool { return g.labels[i] != g.labels[leading[0]] }) {
 		return
 	}
-	traced, spared := shareNeeding(usesOf(g.slots), g.visits, chance), 1.0
+	traced, spared := shareNeeding(usesOf(g.sites), g.visits, chance), 1.0
 	for _, group := range g.groups() {
 		spared *= 1 - shareNeeding(usesOf(group), g.visits, chance)
 	}
 	drawn := 1 - spared
-	isClear := traced == 1 || surprise(traced, drawn, g.visits) > beyondChance
-	isVital := max(traced, drawn) >= vitalLeast && surprise(traced, drawn, g.visits) > unlikely
-	if math.Abs(traced-drawn) > needOffMost && (isClear || isVital) {
+	isClear := traced == 1 || logLikelihoodRatio(traced, drawn, g.visits) > strongEvidence
+	isCritical := max(traced, drawn) >= criticalShareMin && logLikelihoodRatio(traced, drawn, g.visits) > moderateEvidence
+	if math.Abs(traced-drawn) > needErrorMax && (isClear || isCritical) {
 		for _, i := range leading {
 			g.join(leading[0], i)
 		}
 	}
 }
 
-func usesOf(slots []*slot) []use {
-	all := make([]use, len(slots))
-	for i, a := range slots {
+func usesOf(sites []*callSite) []use {
+	all := make([]use, len(sites))
+	for i, a := range sites {
 		all[i] = a.use
 	}
 	return all
 }
 
-// slotsByVisit returns for each visit the places of those of some slots that it has.
-func slotsByVisit(slots []*slot, visits int) [][]int {
+// sitesByVisit returns, for each visit, the indexes of the given call sites that it reached.
+func sitesByVisit(sites []*callSite, visits int) [][]int {
 	made := make([][]int, visits)
-	for i, a := range slots {
+	for i, a := range sites {
 		for _, visit := range a.visits {
 			made[visit] = append(made[visit], i)
 		}

@@ -12,17 +12,19 @@ import (
 	"nines/sim/words"
 )
 
+// routeKey identifies an operation of a system, as the spans name it.
 type routeKey struct {
 	system *System
 	label
-	again int // 1 if the same route is among its callers
+	again int // 1 for a re-entrant request, which has the same route among its callers; otherwise 0
 }
 
+// route holds what is known about the requests for one routeKey.
 type route struct {
 	routeKey
-	visits, fragments int  // that are traced, and those of them that were left out
-	called            bool // by a span whose server is missing
-	endpoint          *Endpoint
+	visits, fragments int       // the number of traced visits, and how many of them dropFragments removed
+	called            bool      // it is the inferred target of a call that has no server span
+	endpoint          *Endpoint // nil until makeEndpoints has run
 }
 
 // compareRoutes puts the busiest first, and leaves no tie.
@@ -31,11 +33,15 @@ func compareRoutes(a, b *route) int {
 		spans.CompareBool(a.path, b.path), spans.CompareBool(a.message, b.message), cmp.Compare(a.system.Name, b.system.Name), cmp.Compare(a.system.Kind, b.system.Kind))
 }
 
-// route keeps a request apart from one that it has caused at the same place, or it would call itself.
-func (in *inference) route(s *System, asked label, caller *visit) *route {
-	key := routeKey{s, asked, 0}
-	for n := 0; caller != nil && n < 100; caller, n = caller.caller, n+1 {
-		if caller.route.system == s && caller.route.label == asked {
+// callersSearched bounds the search for a re-entrant request, so that deep traces do not take quadratic time.
+const callersSearched = 100
+
+// route returns the route for a request to s, and creates it if needed. A re-entrant request gets a separate
+// route, so that the endpoint does not call itself in the scenario.
+func (in *inference) route(s *System, requested label, caller *visit) *route {
+	key := routeKey{s, requested, 0}
+	for n := 0; caller != nil && n < callersSearched; caller, n = caller.caller, n+1 {
+		if caller.route.system == s && caller.route.label == requested {
 			key.again = 1
 		}
 	}
@@ -45,16 +51,17 @@ func (in *inference) route(s *System, asked label, caller *visit) *route {
 	return in.routes[key]
 }
 
-// percentile matches the names that a measure would take for one.
+// percentile matches names such as p99. A measure would parse such an endpoint name as a percentile.
 var percentile = regexp.MustCompile(`^p\d+$`)
 
-// makeEndpoints gives each route its endpoint, each endpoint its visits, and all their names.
+// makeEndpoints groups the routes into endpoints, distributes the visits to them, and gives every system and
+// endpoint its name in the scenario.
 func (in *inference) makeEndpoints() {
 	bySystem := map[*System][]*route{}
 	for _, r := range slices.SortedFunc(maps.Values(in.routes), compareRoutes) {
 		bySystem[r.system] = append(bySystem[r.system], r)
 	}
-	names, shorts := Reserved(), map[string]int{} // a host goes by the first part of its name, unless another has that too
+	names, shorts := Reserved(), map[string]int{} // a host name is shortened to its first label if that is unique
 	for s := range bySystem {
 		short, _, _ := strings.Cut(s.Name, ".")
 		shorts[short]++
@@ -63,11 +70,13 @@ func (in *inference) makeEndpoints() {
 		if routes := bySystem[s]; routes != nil {
 			s.Aliases = words.Once(s.Aliases, s.Name)
 			slices.Sort(s.Aliases)
-			if short, _, _ := strings.Cut(s.Name, "."); (s.Kind != Service && !s.Topic || s.private) && shorts[short] == 1 {
+			short, _, _ := strings.Cut(s.Name, ".")
+			isHostName := s.Kind != Service && !s.Topic || s.private
+			if isHostName && shorts[short] == 1 {
 				s.Name, s.Aliases = short, words.Once(s.Aliases, short)
 			}
 			s.Name = names.Take(s.Name, s.Name+"-"+s.Kind)
-			in.group(s, routes)
+			in.groupRoutes(s, routes)
 			in.Systems = append(in.Systems, s)
 		}
 	}
@@ -78,15 +87,16 @@ func (in *inference) makeEndpoints() {
 	for _, s := range in.Systems {
 		for _, e := range s.Endpoints {
 			if slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.partial }) {
-				e.keepWhole()
+				e.dropPartialVisits()
 			}
 		}
 	}
 }
 
-// dropFragments leaves out the fragments that show nothing new about their service.
+// dropFragments removes the visits marked as fragments, and the routes that only they used. A fragment is kept if
+// it is the only evidence of a service, or of a dependency between two systems.
 func (in *inference) dropFragments() {
-	known := map[[2]*System]bool{}
+	known := map[[2]*System]bool{} // by caller and callee; a nil callee records the service itself
 	for _, v := range in.visits {
 		if s := v.route.system; !v.fragment {
 			known[[2]*System{s, nil}] = true
@@ -106,8 +116,9 @@ func (in *inference) dropFragments() {
 	maps.DeleteFunc(in.routes, func(_ routeKey, r *route) bool { return r.fragments > 0 && r.fragments == r.visits && !r.called })
 }
 
-// keepWhole leaves out the partial visits, unless one has a call that no other shows.
-func (e *Endpoint) keepWhole() {
+// dropPartialVisits removes the visits with missing data, except those that call a system that no complete visit
+// calls.
+func (e *Endpoint) dropPartialVisits() {
 	seen := map[*System]bool{}
 	for _, v := range e.visits {
 		for _, c := range v.calls {
@@ -119,8 +130,9 @@ func (e *Endpoint) keepWhole() {
 	})
 }
 
-// group makes the endpoints of a system from its routes, of which the busiest come first.
-func (in *inference) group(s *System, routes []*route) {
+// groupRoutes creates the endpoints of s from its routes, which must be sorted busiest first. Routes that differ
+// only in a path parameter share an endpoint.
+func (in *inference) groupRoutes(s *System, routes []*route) {
 	keys, visits, variable := map[*route]routeKey{}, map[routeKey]int{}, variableParts(routes)
 	for _, r := range routes {
 		key := r.routeKey
@@ -137,15 +149,17 @@ func (in *inference) group(s *System, routes []*route) {
 	for _, r := range routes {
 		key := keys[r]
 		if made[key] == nil {
-			made[key] = &Endpoint{System: s, Name: names.Take(key.preferredNames()...), Write: s.Topic || key.changes(r)}
+			made[key] = &Endpoint{System: s, Name: names.Take(key.preferredNames()...), Write: s.Topic || key.isWrite(r)}
 			s.Endpoints = append(s.Endpoints, made[key])
 		}
 		r.endpoint = made[key]
 	}
 }
 
-// joinRarest gives the routes beyond the limit one key for each set of systems that they call, so that
-// a rare request with a dependency of its own still stops without that.
+// joinRarest merges the routes beyond the EndpointsMax busiest by giving them a common entry in keys. It merges
+// routes that call the same set of systems, so that a rare request still fails when its own dependency is down.
+// Beyond EndpointsMax such sets, the rest share one endpoint. The operations of a store are merged into reads and
+// writes.
 func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]routeKey) {
 	callees := map[routeKey][]string{}
 	for _, v := range in.visits {
@@ -182,8 +196,9 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 	}
 }
 
-// changes goes by the verb at a store, and by the method of HTTP. Every call of gRPC is a POST.
-func (k routeKey) changes(first *route) bool {
+// isWrite reports whether a route modifies data. For a store, the verb of the route first decides. For a service,
+// the HTTP method decides, except for gRPC, where every call is a POST.
+func (k routeKey) isWrite(first *route) bool {
 	if k.system.Kind != Service {
 		return writes(first.text)
 	}
@@ -212,10 +227,14 @@ func (k routeKey) preferredNames() []string {
 	return []string{name, cmp.Or(method, "do") + "-" + name}
 }
 
-// variableParts returns a function that replaces the parts of a path that are names of things, as in
-// /users/alice/orders. Such a part has many values after one prefix, and most of them are rare.
+// variableParts returns a function that replaces path parameters with {id}, such as alice in /users/alice/orders.
+// A segment counts as a parameter if many different, rarely requested values follow the same prefix.
 func variableParts(routes []*route) func(label) string {
-	const values, rare, depthMax = 10, 5, 8
+	const ( // heuristics
+		values   = 10 // a parameter has more rare values than this
+		rare     = 5  // a rare value has fewer visits than this
+		depthMax = 8  // later segments are not examined
+	)
 	variable := map[string]bool{} // by prefix
 	parts := func(l label) []string {
 		all := strings.Split(l.text, "/")

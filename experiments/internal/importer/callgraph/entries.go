@@ -10,12 +10,21 @@ import (
 	"nines/sim/words"
 )
 
-// findEntries finds where requests come from outside, and who consumes each topic.
+const (
+	// ownPeriodTracesMin is how many traces a system needs to define its own period. It is a heuristic.
+	ownPeriodTracesMin = 20
+	// briefPeriodTracesMin applies instead if that period is under half of the total, and so could be just one burst.
+	briefPeriodTracesMin = 100
+)
+
+// findEntries finds the consumers of each topic, and the entry points with their request rates. A system's rate is
+// measured over the period that its own traces cover, because exports can cover different periods. If it has too
+// few traces for that, the period of all traces is used.
 func (in *inference) findEntries() {
 	in.subscribe()
 	arrived, order := map[*Endpoint][]arrival{}, []*Endpoint(nil)
 	starts := map[*System][]int64{} // those of all systems are under nil
-	for _, a := range in.loads() {
+	for _, a := range in.externalArrivals() {
 		to := a.route.endpoint
 		if a.topic != nil && slices.Contains(a.topic.Consumers, to) {
 			to = a.topic.Endpoints[0]
@@ -32,24 +41,31 @@ func (in *inference) findEntries() {
 		covered[s] = slices.Max(all) - slices.Min(all)
 	}
 	for _, to := range order {
-		by := to.System // its traces may cover another time than the others, unless they are a few in one burst
-		if own, brief := len(starts[by]), 2*covered[by] < covered[nil]; own < 20 || own < 100 && brief {
+		by := to.System // nil selects the period of all traces
+		own, brief := len(starts[by]), 2*covered[by] < covered[nil]
+		hasTooFew := own < ownPeriodTracesMin || own < briefPeriodTracesMin && brief
+		if hasTooFew {
 			by = nil
 		} else if brief {
 			in.note("The traces of %s cover only %s, and its rate is that of this time.", by.Name, Duration(float64(covered[by])))
 		}
 		if _, known := perSecond[by]; !known {
-			perSecond[by] = in.perSecond(starts[by])
+			perSecond[by] = in.ratePerTrace(starts[by])
 		}
 		in.Entries = append(in.Entries, entryOf(to, arrived[to], perSecond[by]))
 	}
-	in.noteLeftOut()
+	in.noteLoadCaveats()
 	slices.SortFunc(in.Entries, func(a, b *Entry) int {
 		return cmp.Or(cmp.Compare(b.Rate, a.Rate), cmp.Compare(b.Requests, a.Requests), cmp.Compare(a.To.System.Name, b.To.System.Name), cmp.Compare(a.To.Name, b.To.Name))
 	})
 }
 
-func (in *inference) noteLeftOut() {
+// unevenSamplingRatio is the ratio between sampling probabilities above which the user is told. It is a heuristic.
+const unevenSamplingRatio = 2
+
+// noteLoadCaveats tells the user what may distort the inferred load: health checks, uneven sampling and untraced
+// producers.
+func (in *inference) noteLoadCaveats() {
 	if paths := slices.Sorted(maps.Keys(in.probes)); paths != nil {
 		in.note("Requests for %s are taken for probes, and are not counted as load.", words.Some(paths, 6))
 	}
@@ -57,7 +73,7 @@ func (in *inference) noteLeftOut() {
 	for _, s := range in.shares {
 		low, high = min(low, float64(s.usual)), max(high, float64(s.usual))
 	}
-	if high > 2*low {
+	if high > unevenSamplingRatio*low {
 		in.note("Some requests are sampled more often than others. Rates allow for that, but the chances and times of the services behind them do not.")
 	}
 	if in.thinned > 0 {
@@ -65,7 +81,9 @@ func (in *inference) noteLeftOut() {
 	}
 	for _, e := range in.Entries {
 		for _, s := range in.Systems {
-			if topic := e.To.System; topic.Topic && s.Topic && s.Kind == topic.Kind && s.Consumers == nil {
+			topic := e.To.System
+			mayBeSameTopic := topic.Topic && s.Topic && s.Kind == topic.Kind && s.Consumers == nil
+			if mayBeSameTopic {
 				in.note("No producer of %s is traced, so it has a load of its own. If its messages come from %s, join the two with --with.", topic.Name, s.Name)
 				break
 			}
@@ -73,8 +91,8 @@ func (in *inference) noteLeftOut() {
 	}
 }
 
-// subscribe gives a topic one endpoint of each service that reads it. Where a service reads its own
-// messages, that is the one for these, so that the scenario has no endless loop.
+// subscribe sets the consumers of each topic, with one endpoint per consuming service. If a service consumes
+// messages that it published itself, its re-entrant endpoint is chosen, so that the scenario has no infinite loop.
 func (in *inference) subscribe() {
 	all := slices.SortedFunc(maps.Keys(in.subscriptions), func(a, b subscription) int {
 		return cmp.Or(cmp.Compare(b.route.again, a.route.again), compareRoutes(a.route, b.route), cmp.Compare(a.topic.Name, b.topic.Name))
@@ -89,10 +107,11 @@ func (in *inference) subscribe() {
 	}
 }
 
-// loads returns the arrivals that are load. A span without its parent is a piece of a request that came
-// in elsewhere. But where most requests of a service are such spans, their callers are not traced.
-func (in *inference) loads() (loads []arrival) {
-	const many = 20
+// externalArrivals returns the arrivals that count as external traffic. An orphan, whose parent span is missing,
+// is normally part of a request that entered elsewhere, and is excluded. If most requests to a service are
+// orphans, its callers are probably not instrumented, and the orphans do count.
+func (in *inference) externalArrivals() (loads []arrival) {
+	const orphansMin = 20 // heuristic: fewer orphans are attributed to lost spans
 	called, orphans, roots := map[*System]int{}, map[*System]int{}, 0
 	for _, v := range in.visits {
 		for _, c := range v.calls {
@@ -118,14 +137,17 @@ func (in *inference) loads() (loads []arrival) {
 	left, outside := 0, []string(nil)
 	for _, a := range in.arrivals {
 		s := a.route.system
+		hasFewOrphans := orphans[s] <= called[s] || orphans[s] < orphansMin && roots > 0
 		switch {
 		case a.topic != nil && slices.Contains(a.topic.Consumers, a.route.endpoint):
-			// Each consumer gets every message, so those of one are the load.
+			// Each consumer gets every message, so only the messages of the busiest consumer are counted.
 			busiest := slices.MaxFunc(a.topic.Consumers, func(x, y *Endpoint) int { return cmp.Compare(fetched[a.topic][x], fetched[a.topic][y]) })
-			if called[a.topic] > 0 || a.route.endpoint != busiest || a.partial && fetched[a.topic][busiest] > 0 {
+			isCountedElsewhere := called[a.topic] > 0 || a.route.endpoint != busiest
+			isOnlyPoll := a.partial && fetched[a.topic][busiest] > 0
+			if isCountedElsewhere || isOnlyPoll {
 				continue
 			}
-		case a.fragment, a.orphan && (orphans[s] <= called[s] || orphans[s] < many && roots > 0):
+		case a.fragment, a.orphan && hasFewOrphans:
 			left++
 			continue
 		case a.orphan:
@@ -142,9 +164,17 @@ func (in *inference) loads() (loads []arrival) {
 	return loads
 }
 
-// perSecond returns the rate that one traced request stands for, or 0. Long pauses may lie
-// between exports or between bursts, and the higher rate is the safer one.
-func (in *inference) perSecond(starts []int64) float64 {
+const (
+	// pauseMin is the length that a gap between requests must exceed to count as a pause. It is a heuristic.
+	pauseMin = 10 * time.Second
+	// pauseFactor is the multiple of the p90 gap that a pause must also exceed, so that sparse traffic has no pauses.
+	pauseFactor = 50
+)
+
+// ratePerTrace returns the requests per second that each traced request contributes, given the start times of all
+// of them, or 0 if they cover too little time. It sorts starts. Long pauses are excluded: they may be gaps between
+// exports or between bursts, and the higher rate is the conservative one.
+func (in *inference) ratePerTrace(starts []int64) float64 {
 	slices.Sort(starts)
 	if len(starts) < 2 {
 		return 0
@@ -154,7 +184,7 @@ func (in *inference) perSecond(starts []int64) float64 {
 		gaps[i] = starts[i+1] - starts[i]
 	}
 	slices.Sort(gaps)
-	longest := max(10*float64(time.Second), 50*float64(quantile(gaps, 0.9)))
+	longest := max(float64(pauseMin), pauseFactor*float64(quantile(gaps, 0.9)))
 	var covered, counted float64
 	for _, gap := range gaps {
 		if float64(gap) <= longest {
@@ -171,6 +201,8 @@ func (in *inference) perSecond(starts []int64) float64 {
 	return counted / covered * 1e9 / float64(len(starts))
 }
 
+// entryOf summarizes the arrivals at an endpoint: rate, error rate and latency. perSecond is the result of
+// ratePerTrace.
 func entryOf(to *Endpoint, arrivals []arrival, perSecond float64) *Entry {
 	e := &Entry{To: to, Requests: len(arrivals)}
 	var latencies []time.Duration
@@ -203,9 +235,10 @@ func (e *Endpoint) next() []*Endpoint {
 	return all
 }
 
-// cutCircles ends each call that leads back to its own endpoint at a copy of that, which calls nothing.
-func (in *inference) cutCircles() {
-	const open, done = 1, 2
+// breakCycles makes the graph acyclic by depth-first search. A call that would close a cycle is redirected to a
+// copy of its target that makes no calls.
+func (in *inference) breakCycles() {
+	const open, done = 1, 2 // on the search path, and fully explored
 	state, copies := map[*Endpoint]int{}, map[*Endpoint]*Endpoint{}
 	var walk func(e *Endpoint) *Endpoint
 	walk = func(e *Endpoint) *Endpoint {
@@ -238,7 +271,8 @@ func (in *inference) cutCircles() {
 	}
 }
 
-// leafOf returns nil for a topic, because all its messages go to the same consumers.
+// leafOf adds and returns a copy of e that makes no calls. For a topic it returns nil, and the call must be
+// dropped, because a copy would still deliver to the same consumers.
 func (in *inference) leafOf(e *Endpoint) *Endpoint {
 	s := e.System
 	if s.Topic {
@@ -251,7 +285,8 @@ func (in *inference) leafOf(e *Endpoint) *Endpoint {
 	return leaf
 }
 
-// Spread sets the rate of each endpoint from those of the entries.
+// Spread sets the request rate of each reachable endpoint, by propagating the rates of the entry points along the
+// calls in topological order.
 func (g *Graph) Spread() {
 	var order []*Endpoint
 	seen := map[*Endpoint]bool{}
@@ -281,7 +316,7 @@ func (g *Graph) Spread() {
 	}
 }
 
-// Requests returns how many all endpoints get in a second together, which is what a run costs.
+// Requests returns the total requests per second over all endpoints, which determines the cost of a simulation.
 func (g *Graph) Requests() (rate float64) {
 	for _, s := range g.Systems {
 		for _, e := range s.Endpoints {

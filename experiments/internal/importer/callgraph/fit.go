@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Times is a distribution of time. The zero value is no time.
+// Times is a probability distribution of durations. The zero value always takes zero time.
 type Times struct {
 	shape shape
 	parts []part // one, unless the shape is lognormal
@@ -23,16 +23,36 @@ const (
 	uniform
 )
 
-// part has nanoseconds. a and b are the median and sigma, the mean, or the two ends.
+// part is one weighted component of a mixture. For a lognormal, a is the median and b is sigma. For an
+// exponential, a is the mean. For a uniform distribution, a and b are the bounds. Times are in nanoseconds.
 type part struct{ weight, a, b float64 }
 
 const (
-	pointsMax = 2000 // quantiles that stand for a sample
-	timeLeast = 1000 // a shorter time is none
-	sigmaMax  = 2
+	pointsMax = 2000 // a larger sample is reduced to this many quantiles, for speed
+	timeLeast = 1000 // in nanoseconds; shorter times are negligible
+	sigmaMax  = 2    // keeps outliers from giving a lognormal an extreme tail
+
+	sigmasP10ToP90 = 2.563 // the distance between these percentiles of a normal distribution
 )
 
-// IsZero tells that there is no time.
+// Heuristics that trade accuracy for a simple distribution.
+const (
+	shapeSamplesMin   = 20   // fewer samples do not show the shape of a distribution
+	fitTolerance      = 0.05 // the accepted error beyond sampling noise, relative to the mean
+	componentsMax     = 3    // in a mixture
+	mixtureErrorRatio = 0.7  // another component must reduce the error to less than this fraction
+	remainderMin      = 0.05 // fitBeyond ignores a remainder up to this fraction of the mean
+	sigmaMin          = 0.02 // a narrower lognormal is written as a constant
+)
+
+// The relative errors that are accepted in order to write round numbers.
+const (
+	valueRounding  = 0.025
+	weightRounding = 0.03
+	sigmaRounding  = 0.06
+)
+
+// IsZero reports whether t is the zero value.
 func (t Times) IsZero() bool { return t.parts == nil }
 
 // Mean is in nanoseconds.
@@ -43,27 +63,27 @@ func (t Times) Mean() (mean float64) {
 	return mean
 }
 
-// String returns the text of a scenario.
+// String formats the distribution in scenario syntax, such as lognormal(14ms, 0.3).
 func (t Times) String() string {
 	var texts []string
 	rest := 1.0
 	for _, p := range t.parts[min(1, len(t.parts)):] {
-		rest -= Round(p.weight, 0.03)
+		rest -= Round(p.weight, weightRounding)
 	}
 	for i, p := range t.parts {
 		text := Duration(p.a)
-		switch sigma := Round(p.b, 0.06); {
+		switch sigma := Round(p.b, sigmaRounding); {
 		case t.shape == exponential:
 			text = "exponential(" + text + ")"
 		case t.shape == uniform:
 			text = "uniform(" + text + ", " + Duration(p.b) + ")"
-		case sigma >= 0.02:
+		case sigma >= sigmaMin:
 			text = fmt.Sprintf("lognormal(%s, %g)", text, sigma)
 		}
 		if len(t.parts) == 1 {
 			return text
 		}
-		weight := Round(p.weight, 0.03)
+		weight := Round(p.weight, weightRounding)
 		if i == 0 {
 			weight = Round(max(rest, p.weight/2), 1e-9)
 		}
@@ -75,7 +95,7 @@ func (t Times) String() string {
 	return "mixture(" + strings.Join(texts, ", ") + ")"
 }
 
-// Round returns the number with the fewest digits that is within a share of x.
+// Round returns x with the fewest significant digits for which the relative error is at most within.
 func Round(x, within float64) float64 {
 	for digits := 1; ; digits++ {
 		rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64) // printed just now
@@ -85,9 +105,9 @@ func Round(x, within float64) float64 {
 	}
 }
 
-// Duration returns nanoseconds as a round time of a scenario.
+// Duration rounds a number of nanoseconds and formats it in scenario syntax, such as 150ms.
 func Duration(ns float64) string {
-	ns = Round(math.Round(ns), 0.025)
+	ns = Round(math.Round(ns), valueRounding)
 	unit, name := 1e9, "s"
 	if ns > 0 && ns < 1e6 {
 		unit, name = 1e3, "us"
@@ -97,17 +117,19 @@ func Duration(ns float64) string {
 	return strconv.FormatFloat(ns/unit, 'f', -1, 64) + name
 }
 
-// Percent returns a round share. One that is nearly all keeps its distance from 100%.
+// Percent formats a fraction as a rounded percentage. Above 90% it rounds the complement, so that 99.9% does not
+// become 100%.
 func Percent(share float64) string {
-	percent := Round(100*share, 0.025)
+	percent := Round(100*share, valueRounding)
 	if share > 0.9 {
 		percent = 100 - Round(100-100*share, 0.1)
 	}
 	return strconv.FormatFloat(Round(percent, 1e-9), 'f', -1, 64) + "%"
 }
 
-// fit returns the simplest distribution that is near the samples. An error of a
-// hundredth of scale, the latency that users see, is near in any case.
+// fit returns the simplest distribution that approximates the samples, which it sorts. It picks the best of
+// lognormal, exponential and uniform, and tries lognormal mixtures only if the error is still too large. scale is
+// the end-to-end latency: an error below 1% of it is always accepted.
 func fit(samples []float64, scale float64) Times {
 	slices.Sort(samples)
 	if len(samples) == 0 || samples[len(samples)-1] < timeLeast {
@@ -120,8 +142,8 @@ func fit(samples []float64, scale float64) Times {
 		mean += points[i] / float64(len(points))
 	}
 	mid, low, high := quantile(points, 0.5), quantile(points, 0.1), quantile(points, 0.9)
-	byQuantiles := min(sigmaMax, math.Log(high/low)/2.563) // so many sigmas lie between these two
-	if len(points) < 20 {
+	byQuantiles := min(sigmaMax, math.Log(high/low)/sigmasP10ToP90)
+	if len(points) < shapeSamplesMin {
 		byQuantiles = min(1, byQuantiles)
 		return single(lognormal, mean/math.Exp(byQuantiles*byQuantiles/2), byQuantiles)
 	}
@@ -132,20 +154,21 @@ func fit(samples []float64, scale float64) Times {
 		single(exponential, mean, 0),
 		single(uniform, max(0, low-(high-low)/8), high+(high-low)/8),
 	}, byDistance)
-	near := max(scale/100, mean*(0.05+1/math.Sqrt(float64(len(samples)))))
-	for parts := 2; parts <= 3 && best.distance(points) > near; parts++ {
-		if mixed := mixture(points, parts); mixed.distance(points) < 0.7*best.distance(points) {
+	near := max(scale/100, mean*(fitTolerance+1/math.Sqrt(float64(len(samples)))))
+	for parts := 2; parts <= componentsMax && best.distance(points) > near; parts++ {
+		if mixed := mixture(points, parts); mixed.distance(points) < mixtureErrorRatio*best.distance(points) {
 			best = mixed
 		}
 	}
 	return best
 }
 
-// fitBeyond is fit for what is left of the samples after a time that the simulation adds by itself.
+// fitBeyond fits the samples and then scales the distribution so that its mean is lower by added. That is time
+// which the simulation adds anyway, such as a network round trip.
 func fitBeyond(samples []float64, added, scale float64) Times {
 	t := fit(samples, scale)
 	share := 1 - added/t.Mean()
-	if !(share > 0.05) {
+	if !(share > remainderMin) {
 		return Times{}
 	}
 	for i := range t.parts {
@@ -158,8 +181,8 @@ func fitBeyond(samples []float64, added, scale float64) Times {
 
 func single(s shape, a, b float64) Times { return Times{s, []part{{1, a, b}}} }
 
-// below returns the chance of a time up to x.
-func (t Times) below(x float64) (chance float64) {
+// cdf returns the probability of a duration of at most x.
+func (t Times) cdf(x float64) (chance float64) {
 	for _, p := range t.parts {
 		switch t.shape {
 		case exponential:
@@ -173,14 +196,15 @@ func (t Times) below(x float64) (chance float64) {
 	return chance
 }
 
-// distance is the mean difference between the quantiles of the distribution and sorted points. The
-// tail has more of them, because a p99 depends on it.
+// distance returns a weighted mean of the absolute differences between the quantiles of t and those of the sorted
+// points. The compared quantiles are denser in the tail, which determines the p99.
 func (t Times) distance(points []float64) (sum float64) {
 	shares := []float64{0.05, 0.15, 0.25, 0.35, 0.45, 0.55, 0.65, 0.75, 0.85, 0.92, 0.96, 0.99, 0.998}
 	for _, share := range shares {
+		// Invert the CDF by bisection on a logarithmic scale.
 		low, high := 1.0, 1e15
 		for range 40 {
-			if x := math.Sqrt(low * high); t.below(x) < share {
+			if x := math.Sqrt(low * high); t.cdf(x) < share {
 				low = x
 			} else {
 				high = x
@@ -191,7 +215,8 @@ func (t Times) distance(points []float64) (sum float64) {
 	return sum / float64(len(shares))
 }
 
-// mixture fits some lognormal parts to sorted points, by expectation and maximization.
+// mixture fits a mixture of count lognormals to sorted points with the expectation-maximization (EM) algorithm.
+// The components are returned fastest first.
 func mixture(points []float64, count int) Times {
 	logs, parts := make([]float64, len(points)), make([]part, count) // until the end, a is the mean of the logarithms
 	for i, x := range points {
@@ -201,7 +226,9 @@ func mixture(points []float64, count int) Times {
 		parts[k] = part{1 / float64(count), quantile(logs, 0.25+0.7*float64(k)/float64(count-1)), 0.5}
 	}
 	likelihoods := make([]float64, count)
-	for range 60 {
+	const iterations = 60 // heuristic; the caller rejects a poor fit
+	for range iterations {
+		// E step: accumulate each component's responsibility (weight), and its first (a) and second (b) moments.
 		sums := make([]part, count)
 		for _, x := range logs {
 			total := 1e-300
@@ -213,6 +240,7 @@ func mixture(points []float64, count int) Times {
 				sums[k] = part{sums[k].weight + l/total, sums[k].a + l/total*x, sums[k].b + l/total*x*x}
 			}
 		}
+		// M step: re-estimate the components from these sums.
 		for k, s := range sums {
 			if s.weight > 1e-6 {
 				mean := s.a / s.weight
@@ -228,8 +256,9 @@ func mixture(points []float64, count int) Times {
 	return Times{lognormal, parts}
 }
 
-// halved returns a distribution of which two draws add up to about this one. The heaviest part keeps its mean
-// and variance so. A slower part is a delay of only one of the two messages.
+// halved converts a distribution of round-trip times to one-way latencies: the sum of two draws approximates t.
+// The first, fastest component gets half its mean and variance. A slower component is treated as a delay of only
+// one of the two messages, so it gets half its weight.
 func (t Times) halved() Times {
 	if t.IsZero() {
 		return t

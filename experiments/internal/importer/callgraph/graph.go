@@ -19,42 +19,43 @@ const (
 	DepthMax     = 10_000 // ancestors of a span
 )
 
-// RateGuessed stands in for the requests a second of an entry whose traces do not tell.
+// RateGuessed is the rate, in requests per second, assumed for an entry point whose rate is unknown.
 const RateGuessed = 10
 
 // Service is the kind of all systems but stores and topics.
 const Service = "service"
 
-// Graph is what traces tell of an architecture. No call leads back to its own endpoint.
+// Graph is the architecture inferred from traces. The calls between its endpoints form no cycle.
 type Graph struct {
 	Systems []*System // by name
 	Entries []*Entry  // the busiest first
-	Link    Times     // one way; zero if no call has both its spans
+	Link    Times     // one-way network latency; zero if no call has both a client span and a server span
 	Traces  int
 	Notes   []string
 
-	Parts   []*Endpoint // that were split from others
+	Parts   []*Endpoint // the endpoints that splitEndpoints created
 	Unsplit []Unsplit
 }
 
-// Unsplit says that the caller decides whether a service needs a system, but that the graph leaves it to chance.
+// Unsplit records an endpoint that should have been split but was not. Whether Service depends on Needed varies
+// with its caller, but the graph models this as random, which can hide a single point of failure.
 type Unsplit struct{ Service, Needed *System }
 
 // System is a service, a store, or a topic of a broker.
 type System struct {
 	Name      string
 	Kind      string   // Service, or a kind or product of nines
-	Aliases   []string // what the traces call it, and its workload
+	Aliases   []string // its names in the traces, including that of its Kubernetes workload
 	Namespace string
-	Unnamed   bool // a store whose callers do not say which server they ask
+	Unnamed   bool // it is a store whose client spans name no host
 	Untraced  bool // only its callers have spans
 
-	Machines  int64            // 0 if the spans do not tell instances apart
-	Instances int64            // that run on them
-	Doubt     string           // why Machines may be too few; empty if it is known
-	Zones     map[string]int64 // the machines by zone; nil unless all have one
-	Threads   int64            // further requests on a machine took longer; 0: no such number was seen
-	Pools     map[*System]int64
+	Machines  int64             // 0 if the spans do not tell instances apart
+	Instances int64             // the number of instances on all machines together
+	Doubt     string            // why Machines may be too few; empty if it is known
+	Zones     map[string]int64  // the machines by zone; nil unless all have one
+	Threads   int64             // the inferred concurrency limit of one instance; 0 if none was observed
+	Pools     map[*System]int64 // the inferred connection pool size of one instance, by store
 
 	Endpoints []*Endpoint // the busiest first. Those of a store are its operations
 	Topic     bool
@@ -63,15 +64,15 @@ type System struct {
 	id        identity
 	anonymous bool     // its name is the default of a tracer
 	private   bool     // its name is that of a host in a cluster
-	routes    []*route // that are traced, the busiest first; nil until they are needed
+	routes    []*route // caches the traced routes, the busiest first
 }
 
-// Endpoint is one thing that a system is asked for.
+// Endpoint is one operation of a system, such as an HTTP route, an RPC method or a database verb.
 type Endpoint struct {
 	System           *System
 	Name             string
 	Write            bool
-	Before, After    Times   // the own time, before the last awaited call has ended and after that
+	Before, After    Times   // the self time before and after the end of the last awaited call
 	Errors           float64 // the share of requests that fail although their calls do not
 	Calls            []Call
 	Choices          []Choice
@@ -79,7 +80,7 @@ type Endpoint struct {
 	Rate             float64       // requests a second, from the entries and the calls on the way
 
 	visits  []*visit
-	refused int                  // calls that failed without a failure in a span of its own
+	refused int                  // how many calls to it failed without a failed server span
 	policy  map[*Endpoint]Policy // see policyOf
 	demand  *demand              // nil until it is needed
 	origin  *Endpoint            // from which it was split
@@ -88,28 +89,28 @@ type Endpoint struct {
 // Call is a step of an endpoint.
 type Call struct {
 	To       *Endpoint
-	Times    int64
-	Chance   float64   // among all requests
-	When     []*Branch // of one choice; nil: it is made in all
-	Parallel bool      // its times are made at once
+	Times    int64     // how often the call is repeated
+	Chance   float64   // the probability of the call, among all requests to the calling endpoint
+	When     []*Branch // the branches that make the call, all of one choice; nil means all
+	Parallel bool      // the repetitions are concurrent
 	Together bool      // it begins with the call before it
-	Workers  int64     // this call and the next ones stand for so many workers that share the calls to one endpoint; else 0
+	Workers  int64     // if positive, this is the first of that many calls that model a worker pool
 	Policy
 
-	share float64 // of its time that falls to one message of a batch; 0 is all
-	slot  *slot
+	share float64 // the fraction of its duration attributed to one message of a batch; 0 means all
+	site  *callSite
 }
 
-// Policy is what an endpoint does around its calls to another.
+// Policy describes how an endpoint waits for its calls to another endpoint and handles their failures.
 type Policy struct {
-	Detached  bool
-	Optional  bool
+	Detached  bool          // the caller does not wait for the response
+	Optional  bool          // the request succeeds even if the call fails
 	Fallbacks []*Endpoint   // are called when the call has failed, and only then
 	Timeout   time.Duration // 0: none has fired
 	Retries   int64
 	Backoff   time.Duration // the mean wait before a first retry
-	Steady    bool          // that wait is always the same
-	Query     Times         // at a store
+	Steady    bool          // the backoff has no jitter
+	Query     Times         // the query time, if the callee is a store
 }
 
 // Entry is an endpoint at which requests arrive from outside.
@@ -129,19 +130,19 @@ type inference struct {
 	systems    map[identity]*System
 	services   map[*spans.Process]*System
 	routes     map[routeKey]*route
-	sends      map[spans.Ref]*spans.Operation // what links may point to
-	shares     map[rootKey]*share             // see weigh
-	namespaces map[string]string              // by service; several if it is in more than one
-	probes     map[string]bool                // by their paths
-	thinned    int                            // traces that weigh has left out
+	sends      map[spans.Ref]*spans.Operation // the publish operations that span links refer to
+	shares     map[rootKey]*sampling          // the sampling probability of each request type
+	namespaces map[string]string              // by service name; severalNamespaces if there is more than one
+	probes     map[string]bool                // the paths of the health checks that were excluded
+	thinned    int                            // how many oversampled traces weigh has dropped
 	servers    map[string]bool                // the services that have server spans
 
 	visits        []*visit
 	arrivals      []arrival
 	needs         []need // one for each system
 	subscriptions map[subscription]bool
-	uneven        bool // round trips differ by callee, so what exceeds the link counts as its time
-	unanswered    int  // client spans that name nobody
+	uneven        bool // Link fits only the fastest calls, and longer round trips add to the callee's self time
+	unanswered    int  // how many client spans have no identifiable target
 	err           error
 }
 
@@ -151,7 +152,8 @@ func Infer(all []spans.Span) (*Graph, error) { return infer(all, splitEndpointsM
 // InferWhole is like [Infer], but splits no endpoint.
 func InferWhole(all []spans.Span) (*Graph, error) { return infer(all, 0) }
 
-// infer splits no endpoint of a service that has so many.
+// infer runs the steps listed in the package comment. It stops splitting the endpoints of a service once the
+// service has endpointsMax of them.
 func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	in := &inference{systems: map[identity]*System{}, services: map[*spans.Process]*System{}, routes: map[routeKey]*route{}}
 	in.subscriptions = map[subscription]bool{}
@@ -190,12 +192,13 @@ func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	for _, s := range in.Systems {
 		in.describe(s)
 	}
-	in.cutCircles()
+	in.breakCycles()
 	in.Spread()
 	return &in.Graph, nil
 }
 
-// describe fills in a service from its visits.
+// describe infers the machines, calls and times of a service from its visits. It does nothing for stores and
+// topics.
 func (in *inference) describe(s *System) {
 	if s.Kind != Service {
 		return
@@ -213,7 +216,7 @@ func (in *inference) describe(s *System) {
 	in.fitTimes(s)
 }
 
-// endpoints returns those of all services.
+// endpoints returns the endpoints of all services.
 func (in *inference) endpoints() (all []*Endpoint) {
 	for _, s := range in.Systems {
 		if s.Kind == Service {
@@ -230,6 +233,8 @@ func (in *inference) note(format string, args ...any) {
 // identity tells systems apart before they have their names.
 type identity struct{ kind, name string }
 
+// system returns the system with the given kind and traced name, and creates it if needed. It sets in.err if that
+// exceeds SystemsMax.
 func (in *inference) system(kind, name string) *System {
 	id := identity{kind, name}
 	if in.systems[id] == nil {

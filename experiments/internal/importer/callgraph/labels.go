@@ -9,7 +9,7 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
-// label is what a span says it was asked for.
+// label is the operation that a span names, such as GET /cart.
 type label struct {
 	method, text string
 	path         bool   // text is a path or a route of HTTP
@@ -17,7 +17,8 @@ type label struct {
 	message      bool   // text is a topic
 }
 
-// labelOf looks into nested server spans too, because a framework knows the route and its server does not.
+// labelOf returns the most informative label of n and of the server spans nested in it within the same service. A
+// web framework's span often has the route, while the enclosing HTTP server's span does not.
 func labelOf(n *node) label {
 	best, rank := labelOfOperation(n.Operation)
 	for i := 0; i >= 0; {
@@ -31,49 +32,67 @@ func labelOf(n *node) label {
 	return best
 }
 
-// labelOfOperation also ranks how much the label tells.
+const (
+	// rankSpanName is for a label that is only the name of the span.
+	rankSpanName = 0
+	// rankURLPath is for a raw path, which may contain parameters.
+	rankURLPath = 1
+	// rankNamedRoute is for a route found in a span name, such as "GET /cart".
+	rankNamedRoute = 2
+	// rankDeclaredRoute is for http.route or an RPC method.
+	rankDeclaredRoute = 3
+)
+
+// labelOfOperation returns the label of an operation, and a rank that is higher for a more informative source.
 func labelOfOperation(o *spans.Operation) (label, int) {
 	method, named, _ := strings.Cut(o.Name, " /")
 	switch {
 	case strings.Contains(o.Name, "grpc.health."):
-		return label{text: "grpc.health.v1.Health/Check"}, 3
+		return label{text: "grpc.health.v1.Health/Check"}, rankDeclaredRoute
 	case o.Route != "" && !strings.Contains(o.Route, "*"):
-		return label{method: o.Method, text: strings.TrimPrefix(o.Route, "/"), path: strings.HasPrefix(o.Route, "/")}, 3
+		return label{method: o.Method, text: strings.TrimPrefix(o.Route, "/"), path: strings.HasPrefix(o.Route, "/")}, rankDeclaredRoute
 	case named != "" && !strings.Contains(named, "*"):
-		return label{method: cmp.Or(o.Method, strings.ToUpper(strings.TrimPrefix(method, "HTTP "))), text: named, path: true}, 2
+		return label{method: cmp.Or(o.Method, strings.ToUpper(strings.TrimPrefix(method, "HTTP "))), text: named, path: true}, rankNamedRoute
 	case o.Path != "":
-		return label{method: o.Method, text: strings.TrimPrefix(o.Path, "/"), path: true}, 1
+		return label{method: o.Method, text: strings.TrimPrefix(o.Path, "/"), path: true}, rankURLPath
 	}
-	return label{method: o.Method, text: o.Name}, 0
+	return label{method: o.Method, text: o.Name}, rankSpanName
 }
 
 // filler matches the parts of a path that tell nothing: a prefix, a version, an ID, or the service of an RPC.
 var filler = regexp.MustCompile(`^((.*[-_])?api|v\d+|\{id\}|\*.*|.*\.[A-Z].*|)$`)
 
-// These match what must not become a name, although it looks like words.
+// These match secrets and SQL statements, which must not leak into endpoint names.
 var (
 	credential       = regexp.MustCompile(`(?i)^(sk|pk|rk|gh[a-z]|xox[a-z]|glpat)([-_]|$)`)
 	beforeCredential = regexp.MustCompile(`(?i)(^|[-_])(api)?(tokens?|keys?|secrets?|passwords?|(web)?hooks?)$`)
 	statement        = regexp.MustCompile(`(?i)^(select|insert|update|delete) .*[,*=(']`)
 )
 
-// These match the paths of health checks and of the scrapes of metrics. The second may also be those of users.
+// These match the paths of health checks and of the scrapes of metrics. Users may also request likeProbe paths.
 var (
 	probe     = regexp.MustCompile(`(?i)^([-_]/?|(actuator|api|q)/(v\d/)?)?(health(z|y|-?check)?(/(live|ready|readi|start|check|ping|db|database|status|deep)[a-z]*)?|readyz?|livez|readiness|liveness)/?$|^/?grpc\.health\.`)
 	likeProbe = regexp.MustCompile(`(?i)^([-_]/?|(actuator|api|q)/(v\d/)?)?(live|alive|up|status|ping|metrics|prometheus)/?$`)
 )
 
-// isProbe knows that no probe changes anything.
+// isProbe reports whether the visit is a health check or a metrics scrape: a read-only request for a well-known
+// path. An ambiguous path such as /status counts only if the visit makes no calls.
 func (v *visit) isProbe() bool {
 	l := v.route.label
 	reads := l.method == "" || l.method == "GET" || l.method == "HEAD"
 	changes := slices.ContainsFunc(v.calls, func(c call) bool {
 		return c.to != nil && c.to.system.Kind != Service && (c.to.system.Topic || writes(c.to.text))
 	})
-	return reads && !changes && (l.path || strings.Contains(l.text, ".")) && (probe.MatchString(l.text) || v.calls == nil && likeProbe.MatchString(l.text))
+	isPathOrRPC := l.path || strings.Contains(l.text, ".")
+	mayBeProbe := reads && !changes && isPathOrRPC
+	return mayBeProbe && (probe.MatchString(l.text) || v.calls == nil && likeProbe.MatchString(l.text))
 }
 
-// name returns the plain name of what was asked for. It may be empty.
+// nameWordsMax keeps endpoint names short enough to read and type.
+const nameWordsMax = 4
+
+// name derives a short endpoint name from the label, such as cart-items from api/v1/cart/{id}/items. It drops
+// anything that looks like a credential or the body of a statement. The result may be empty.
 func (l label) name() string {
 	text := l.text
 	if l.message {
@@ -93,5 +112,5 @@ func (l label) name() string {
 	all = slices.DeleteFunc(all, func(word string) bool {
 		return !l.path && (word == "server" || word == "http" || strings.EqualFold(word, l.method))
 	})
-	return strings.Join(all[:min(len(all), 4)], "-")
+	return strings.Join(all[:min(len(all), nameWordsMax)], "-")
 }

@@ -8,21 +8,23 @@ import (
 	"nines/sim/words"
 )
 
-// life is the time in which an instance was seen.
-type life struct {
+// sighting is the period in which an instance handled traced requests, and where it ran.
+type sighting struct {
 	from, to   int64
 	zone, host string
 }
 
-// countMachines counts the hosts of the instances that run while the usual request comes. Others may have replaced them,
-// and those on one host fail together. In doubt the number is too low, which hides no single point of failure.
+// countMachines sets the machines, instances and zones of a service. It counts the instances that were active at a
+// typical moment (the median over all requests), so that pods replaced in a rollout do not count twice. Instances
+// on one host fail together, so they count as one machine. In doubt it undercounts, which cannot hide a single
+// point of failure.
 func (in *inference) countMachines(s *System) {
-	lives, instants := livesOf(s)
+	sightings, instants := sightingsOf(s)
 	var starts, ends []int64
-	for _, l := range lives {
+	for _, l := range sightings {
 		starts, ends = append(starts, l.from), append(ends, l.to)
 	}
-	if len(lives) == 0 {
+	if len(sightings) == 0 {
 		return
 	}
 	slices.Sort(starts)
@@ -39,7 +41,7 @@ func (in *inference) countMachines(s *System) {
 	count := median(counts)
 	slices.Sort(instants)
 	usual, hosts := instants[slices.IndexFunc(instants, func(at int64) bool { return running(at) == count })], map[string]string{}
-	for instance, l := range lives {
+	for instance, l := range sightings {
 		if host := cmp.Or(l.host, instance); l.from <= usual && usual <= l.to {
 			hosts[host] = max(hosts[host], l.zone)
 		}
@@ -58,29 +60,30 @@ func (in *inference) countMachines(s *System) {
 	}
 	if count > len(hosts) {
 		s.Doubt = fmt.Sprintf("its %d instances name %s", count, words.Count(len(hosts), "host"))
-	} else if len(lives) > count {
-		s.Doubt = fmt.Sprintf("%d instances were seen, but not all at a time", len(lives))
+	} else if len(sightings) > count {
+		s.Doubt = fmt.Sprintf("%d instances were seen, but not all at a time", len(sightings))
 	}
 	if count > 1 && len(hosts) == 1 {
 		in.note("All instances of %s name one host, whose crash would stop them all.", s.Name)
 	}
 }
 
-// livesOf also returns when the requests of these instances began.
-func livesOf(s *System) (lives map[string]*life, instants []int64) {
-	lives = map[string]*life{}
+// sightingsOf returns the sighting of each instance of s, and the start times of the requests that they handled.
+func sightingsOf(s *System) (sightings map[string]*sighting, instants []int64) {
+	sightings = map[string]*sighting{}
 	for _, e := range s.Endpoints {
 		for _, v := range e.visits {
 			p := v.process
 			if p == nil || p.Instance == "" {
 				continue
 			}
-			if lives[p.Instance] == nil {
-				lives[p.Instance] = &life{from: v.start}
+			if sightings[p.Instance] == nil {
+				sightings[p.Instance] = &sighting{from: v.start}
 			}
-			l := lives[p.Instance]
-			*l, instants = life{min(l.from, v.start), max(l.to, v.start, v.end), max(l.zone, p.Zone), max(l.host, p.Host)}, append(instants, v.start)
+			l := sightings[p.Instance]
+			*l = sighting{min(l.from, v.start), max(l.to, v.start, v.end), max(l.zone, p.Zone), max(l.host, p.Host)}
+			instants = append(instants, v.start)
 		}
 	}
-	return lives, instants
+	return sightings, instants
 }

@@ -6,10 +6,11 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
-// send adds a publication, and the visits that its message leads to.
+// send records the producer span n as one call from v to the topic per message, and creates the consumers' visits.
+// Of nested producer spans, only the innermost counts.
 func (in *inference) send(v *visit, n *node) {
 	if slices.ContainsFunc(n.children, func(c *node) bool { return c.system == n.system && c.sends() }) {
-		in.below(v, n)
+		in.addChildren(v, n)
 		return
 	}
 	topic := in.topicOf(n.Operation)
@@ -23,8 +24,8 @@ func (in *inference) send(v *visit, n *node) {
 	}
 }
 
-// consume makes the visits for a consumer's span, and returns their topic. A weight above 0 says
-// that the span has no parent.
+// consume creates the visits for the consumer span n, and returns their topic. If topic is nil, it is inferred
+// from the span. weight is the sampling weight of the trace if the span has no parent, and otherwise 0.
 func (in *inference) consume(n *node, topic *System, producer *visit, weight float64) *System {
 	if topic == nil {
 		topic = in.linkedTopic(n)
@@ -44,19 +45,21 @@ func (in *inference) consume(n *node, topic *System, producer *visit, weight flo
 	return topic
 }
 
-// handle makes the visit of the spans that work on a message which the span fetch has got.
+// handle creates the visit for a message or batch. fetch is the span that received it, and work has the spans that
+// processed it. topic and weight are as in consume.
 func (in *inference) handle(work []*node, fetch *node, topic *System, producer *visit, weight float64) *visit {
 	if topic == nil {
 		topic = in.linkedTopic(fetch)
 	}
-	// A span that only fetches may have found nothing, or may stand beside one that handles the message.
+	// A receive span without work may be an empty poll, or a sibling may process the message. Its duration is
+	// only waiting, so the visit takes no time and is marked as partial.
 	idle := len(work) == 0 || work[0].system != fetch.system
 	if idle {
 		instant := *fetch.Span
 		instant.Start = instant.End
 		work = []*node{{Span: &instant, system: fetch.system, children: work}}
 	}
-	v := in.serve(work, producer, label{text: topic.Name, message: true})
+	v := in.addVisit(work, producer, label{text: topic.Name, message: true})
 	v.partial, v.batch = v.partial || idle, max(1, int64(fetch.Batch), int64(len(fetch.Links)))
 	in.subscriptions[subscription{topic, v.route}] = true
 	in.route(topic, label{}, nil) // a topic has its one route even without a producer
@@ -66,7 +69,8 @@ func (in *inference) handle(work []*node, fetch *node, topic *System, producer *
 	return v
 }
 
-// linkedTopic prefers the producer's name, because an exchange and its queue have different ones.
+// linkedTopic returns the topic of a consumer span. It prefers the name in a linked producer span, because the two
+// sides can use different names, such as a RabbitMQ exchange and its queue.
 func (in *inference) linkedTopic(n *node) *System {
 	for _, link := range n.Links {
 		if sent := in.sends[link]; sent != nil {
@@ -85,17 +89,21 @@ func (e *Endpoint) batch() float64 {
 	return max(1, float64(messages)/float64(max(1, len(e.visits))))
 }
 
-// perMessage divides the calls of a batch among its messages, and tells whether there are batches. Every
-// message needs a call that is made once for its batch, so that call stays, and a query gets a share of its time.
+// batchMin is the mean batch size below which batching is ignored. It is a heuristic.
+const batchMin = 1.05
+
+// perMessage converts the calls of a batch consumer to calls per message, and reports whether e handles batches. A
+// call made once per batch is kept for every message, because every message depends on it. If that call is a
+// query, its time is divided among the messages.
 func (e *Endpoint) perMessage() bool {
 	batch := e.batch()
-	if batch < 1.05 {
+	if batch < batchMin {
 		return false
 	}
 	var calls []Call
 	for i := 0; i < len(e.Calls); {
 		c, mean := e.Calls[i], 0.0
-		for ; i < len(e.Calls) && e.Calls[i].slot == c.slot; i++ { // a count that varies with the batch
+		for ; i < len(e.Calls) && e.Calls[i].site == c.site; i++ { // a count that varies with the batch
 			mean += float64(e.Calls[i].Times) * e.Calls[i].Chance / batch
 		}
 		calls = append(calls, c.withMean(mean/c.Chance)...)
@@ -104,9 +112,10 @@ func (e *Endpoint) perMessage() bool {
 	return true
 }
 
-// withMean returns calls with a mean count for the requests that make one. Each of these makes at least one.
+// withMean returns calls that repeat c count times on average, and at least once. For example, 2.5 gives a call
+// made twice and an extra call with half the probability.
 func (c Call) withMean(count float64) []Call {
-	const rounding = 0.02
+	const rounding = 0.02 // the relative error accepted to avoid an extra call
 	c.Times, c.Workers, c.share = max(1, int64(count*(1+rounding))), 0, min(1, count)
 	rest := count - float64(c.Times)
 	if rest <= rounding*count {

@@ -6,7 +6,7 @@ import (
 	"unicode"
 )
 
-// wordsOf splits a name at signs and where the case changes, and returns its words in lower case.
+// wordsOf splits a name at punctuation and where the case changes, and returns its words in lower case.
 func wordsOf(name string) []string {
 	var spaced strings.Builder
 	last := ' '
@@ -25,7 +25,8 @@ func inName(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) || u
 // Names hands out names that scenarios accept, each once.
 type Names map[string]bool
 
-// Take returns the first of some wishes that is free, made plain, or else the first with a number.
+// Take reserves and returns the first unused name among wishes, after converting it with [Plain]. If all are in
+// use, it appends a number to the first.
 func (taken Names) Take(wishes ...string) string {
 	for i := 0; ; i++ {
 		name := Plain(wishes[min(i, len(wishes)-1)])
@@ -39,7 +40,7 @@ func (taken Names) Take(wishes ...string) string {
 	}
 }
 
-// freeName returns one for a further endpoint.
+// freeName returns an endpoint name based on wish that s does not use yet.
 func (s *System) freeName(wish string) string {
 	names := Names{}
 	for _, e := range s.Endpoints {
@@ -48,7 +49,7 @@ func (s *System) freeName(wish string) string {
 	return names.Take(wish)
 }
 
-// Plain returns a text as a name of a scenario: a letter, then letters, digits, - and _.
+// Plain converts text to a valid name in a scenario: a letter, followed by letters, digits, - and _.
 func Plain(text string) string {
 	const most = 48 // which leaves room for a number or a suffix
 	name := []rune(strings.Join(strings.FieldsFunc(strings.ReplaceAll(text, "{id}", "id"), func(c rune) bool { return !inName(c) && c != '_' }), "-"))

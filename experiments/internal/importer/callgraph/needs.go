@@ -7,23 +7,26 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
-// use says which visits of an endpoint call another.
+// use records which visits of an endpoint call the endpoint to.
 type use struct {
 	to     *Endpoint
-	visits []int // their numbers, in order
+	visits []int // the indexes of these visits, ascending
 }
 
-// demand has the calls that the successful visits of an endpoint cannot do without.
+// demand records the required calls that the successful visits of an endpoint made.
 type demand struct {
-	visits int
+	visits int   // the number of successful visits
 	uses   []use // with a visit's number once for each of its calls
 }
 
+// requires reports whether the calls from e to the endpoint to are a hard dependency: not optional, and without a
+// fallback.
 func (e *Endpoint) requires(to *Endpoint) bool {
 	p := e.policyOf(to)
 	return !p.Optional && p.Fallbacks == nil
 }
 
+// findDemand collects the required calls of e's successful visits, grouped by callee.
 func (e *Endpoint) findDemand() *demand {
 	d, places := new(demand), map[*Endpoint]int{}
 	for _, v := range e.visits {
@@ -45,16 +48,17 @@ func (e *Endpoint) findDemand() *demand {
 	return d
 }
 
-// need tells what share of the requests need one system, directly or through others.
+// need computes the share of each endpoint's requests that depend on one system, directly or transitively.
 type need struct {
 	system *System
-	shares map[*Endpoint]float64
+	shares map[*Endpoint]float64 // caches the results of modelled
 }
 
 func newNeed(s *System) need { return need{s, map[*Endpoint]float64{}} }
 
-// of returns the share in a scenario, where an endpoint draws its calls without regard to its caller.
-func (n need) of(e *Endpoint) float64 {
+// modelled returns the share of e's requests that would depend on the system in a simulation, where each endpoint
+// draws its calls independently of its caller.
+func (n need) modelled(e *Endpoint) float64 {
 	if e.System == n.system {
 		return 1
 	}
@@ -64,18 +68,19 @@ func (n need) of(e *Endpoint) float64 {
 	if e.demand == nil {
 		e.demand = e.findDemand()
 	}
-	n.shares[e] = 0 // which ends a circle
-	n.shares[e] = shareNeeding(e.demand.uses, e.demand.visits, n.of)
+	n.shares[e] = 0 // stops the recursion if the calls form a cycle
+	n.shares[e] = shareNeeding(e.demand.uses, e.demand.visits, n.modelled)
 	return n.shares[e]
 }
 
 // varies tells whether only some requests of an endpoint need the system.
-func (n need) varies(e *Endpoint) bool { return 0 < n.of(e) && n.of(e) < 1 }
+func (n need) varies(e *Endpoint) bool { return 0 < n.modelled(e) && n.modelled(e) < 1 }
 
-// traced is 1 if a visit of an endpoint has needed the system, and 0 if not. Missing spans can put it in between.
+// traced returns 1 if visit v of endpoint e actually depended on the system, and 0 if not. Where spans are missing
+// it uses the modelled share, so the result can be a fraction.
 func (n need) traced(e *Endpoint, v *visit) float64 {
 	if v == nil || !n.varies(e) {
-		return n.of(e)
+		return n.modelled(e)
 	}
 	spared := 1.0
 	for _, c := range v.calls {
@@ -86,9 +91,10 @@ func (n need) traced(e *Endpoint, v *visit) float64 {
 	return 1 - spared
 }
 
-// shareNeeding returns the share of some visits that need something, given the chance that a call to an endpoint does.
+// shareNeeding returns the expected share of visits in which at least one call needs a dependency. chance gives
+// that probability for one call to an endpoint.
 func shareNeeding(uses []use, visits int, chance func(*Endpoint) float64) float64 {
-	var spared []float64
+	var spared []float64 // for each visit, the probability that none of its calls needs the dependency
 	for _, u := range uses {
 		p := chance(u.to)
 		if p == 0 {
@@ -107,11 +113,12 @@ func shareNeeding(uses []use, visits int, chance func(*Endpoint) float64) float6
 	return 1 - stat.Mean(spared, nil)
 }
 
-// beyondChance is a surprise that chance gives about once in a million.
-const beyondChance = 12
+// strongEvidence is the log-likelihood ratio for a p-value of about one in a million.
+const strongEvidence = 12
 
-// surprise is the logarithm of the likelihood ratio of a share seen in some trials to the expected one.
-func surprise(seen, expected float64, trials int) float64 {
+// logLikelihoodRatio measures how strongly a share seen in a number of Bernoulli trials contradicts the expected
+// share. It is half the G statistic.
+func logLikelihoodRatio(seen, expected float64, trials int) float64 {
 	term := func(p, q float64) float64 {
 		if p <= 0 {
 			return 0

@@ -10,26 +10,27 @@ import (
 // clockStep is how far times in one process may be off, because some libraries round them to milliseconds.
 const clockStep = int64(time.Millisecond)
 
-// overlap tells whether two calls were under way together, and not only rounded so.
+// overlap reports whether two calls were in flight together for longer than rounded timestamps could explain.
 func overlap(aStart, aEnd, bStart, bEnd int64) bool {
 	shared := min(aEnd, bEnd) - max(aStart, bStart)
 	return shared > 0 && shared > min(clockStep, min(aEnd-aStart, bEnd-bStart)/4)
 }
 
-// evidence is what the calls of one endpoint to another show of their policy.
+// evidence holds the observations from which the Policy for one caller and callee is inferred.
 type evidence struct {
-	calls, outlived     int // of visits that succeeded
-	tolerated, fatal    int // calls that failed, by the outcome of their visit
-	retries             int64
-	repeats             bool    // a call after a failed one is the next of a loop
-	pauses              []int64 // before first retries
+	calls, outlived     int     // the calls of complete, successful visits, and how many of them were not awaited
+	tolerated, fatal    int     // the failed calls whose visit succeeded, and those whose visit did not
+	retries             int64   // the most retries seen for one call
+	repeats             bool    // a call after a failure is the next iteration of a loop, not a retry
+	pauses              []int64 // the backoff before each first retry
 	timeouts, successes []int64 // durations of attempts
 }
 
-// foldRetries joins the attempts of each call of a visit. An attempt is a retry if the last one
-// to the same endpoint has failed before it began.
-func (v *visit) foldRetries(of func(*Endpoint) *evidence) {
-	type open struct {
+// foldRetries merges the attempts of each call in v into one call, with the start of the first attempt and the
+// outcome of the last. An attempt is a retry if an earlier attempt to the same endpoint failed before it started.
+// Observations are added to the evidence that evidenceFor returns. v.calls must be sorted by start time.
+func (v *visit) foldRetries(evidenceFor func(*Endpoint) *evidence) {
+	type open struct { // a failed call that may still be retried
 		index   int
 		retries int64
 	}
@@ -37,7 +38,7 @@ func (v *visit) foldRetries(of func(*Endpoint) *evidence) {
 	folded := v.calls[:0]
 	for _, c := range v.calls {
 		to := c.to.endpoint
-		seen, at := of(to), open{index: len(folded)}
+		seen, at := evidenceFor(to), open{index: len(folded)}
 		if c.timedOut && !v.abandoned {
 			seen.timeouts = append(seen.timeouts, c.end-c.start)
 		} else if !c.failed {
@@ -63,10 +64,14 @@ func (v *visit) foldRetries(of func(*Endpoint) *evidence) {
 	v.calls = folded
 }
 
-// loopsWithoutRetries returns the endpoints that visits call repeatedly even without a failure, and whose first failure
-// is sometimes the last call to them. A retry would follow it, so the call after other failures is the next of a loop.
+// loopsWithoutRetries returns the callees for which a call after a failure is a loop iteration, not a retry. Two
+// signs are required: visits often call the callee successfully more than once, and a first failure is sometimes
+// not followed by another call, as it would be with retries.
 func (e *Endpoint) loopsWithoutRetries() (all []*Endpoint) {
-	type tally struct{ last, followed, once, repeated int }
+	type tally struct {
+		last, followed int // first failures without and with a later call
+		once, repeated int // visits with at most one successful call, and with several
+	}
 	tallies := map[*Endpoint]tally{}
 	if !slices.ContainsFunc(e.visits, func(v *visit) bool { return slices.ContainsFunc(v.calls, call.hasFailed) }) {
 		return nil
@@ -79,7 +84,9 @@ func (e *Endpoint) loopsWithoutRetries() (all []*Endpoint) {
 			if inARow[to] == 1 {
 				t.followed++
 			}
-			if tallies[to], inARow[to] = t, inARow[to]+1; !v.calls[i].failed {
+			tallies[to] = t
+			inARow[to]++
+			if !v.calls[i].failed {
 				inARow[to], successes[to] = 0, successes[to]+1
 			}
 		}
@@ -97,7 +104,10 @@ func (e *Endpoint) loopsWithoutRetries() (all []*Endpoint) {
 		}
 	}
 	for to, t := range tallies {
-		if 200*t.last > t.followed && 4*t.repeated > t.once {
+		const followedPerLast, oncePerRepeated = 200, 4 // heuristic ratios
+		sometimesGivesUp := followedPerLast*t.last > t.followed
+		oftenRepeats := oncePerRepeated*t.repeated > t.once
+		if sometimesGivesUp && oftenRepeats {
 			all = append(all, to)
 		}
 	}
@@ -106,7 +116,15 @@ func (e *Endpoint) loopsWithoutRetries() (all []*Endpoint) {
 
 func (c call) hasFailed() bool { return c.failed }
 
-// fallbacksOf returns the endpoints that nearly always follow a failed call to another, and hardly ever one that succeeds.
+const (
+	// fallbackSuccessesMin is how many successful calls are needed for comparison. It is a heuristic.
+	fallbackSuccessesMin = 5
+	// fallbackRarity is how many times rarer a fallback must be after a success. It is a heuristic.
+	fallbackRarity = 10
+)
+
+// fallbacksOf returns the endpoints that e nearly always calls after a failed call to the endpoint to, and hardly
+// ever after a successful one.
 func (e *Endpoint) fallbacksOf(to *Endpoint) (all []*Endpoint) {
 	visits, next := map[bool]int{}, map[bool]map[*Endpoint]int{true: {}, false: {}} // by whether the call has failed
 	for _, v := range e.visits {
@@ -114,7 +132,8 @@ func (e *Endpoint) fallbacksOf(to *Endpoint) (all []*Endpoint) {
 		if first < 0 || v.failed {
 			continue
 		}
-		failed, later := slices.ContainsFunc(v.calls, func(c call) bool { return c.to.endpoint == to && c.failed }), map[*Endpoint]bool{to: true}
+		failed := slices.ContainsFunc(v.calls, func(c call) bool { return c.to.endpoint == to && c.failed })
+		later := map[*Endpoint]bool{to: true}
 		visits[failed]++
 		for _, c := range v.calls[first:] {
 			if other := c.to.endpoint; !later[other] && c.start >= v.calls[first].end-clockStep/10 {
@@ -123,7 +142,8 @@ func (e *Endpoint) fallbacksOf(to *Endpoint) (all []*Endpoint) {
 		}
 	}
 	for other, n := range next[true] {
-		if 10*n >= 9*visits[true] && visits[false] >= 5 && 10*next[false][other] <= min(n, visits[false]) {
+		isRareAfterSuccess := visits[false] >= fallbackSuccessesMin && fallbackRarity*next[false][other] <= min(n, visits[false])
+		if nearlyAll(n, visits[true]) && isRareAfterSuccess {
 			all = append(all, other)
 		}
 	}
@@ -133,10 +153,11 @@ func (e *Endpoint) fallbacksOf(to *Endpoint) (all []*Endpoint) {
 	return all
 }
 
-// policies returns the policy of the calls to each endpoint, and folds the retries of all visits.
+// policies infers the Policy for each callee of e. As a side effect, it sorts the calls of every visit by start
+// time and merges their retries, which later steps rely on.
 func (e *Endpoint) policies() map[*Endpoint]Policy {
 	all := map[*Endpoint]*evidence{}
-	of := func(to *Endpoint) *evidence {
+	evidenceFor := func(to *Endpoint) *evidence {
 		if all[to] == nil {
 			all[to] = new(evidence)
 		}
@@ -146,19 +167,22 @@ func (e *Endpoint) policies() map[*Endpoint]Policy {
 		slices.SortStableFunc(v.calls, func(a, b call) int { return cmp.Compare(a.start, b.start) })
 	}
 	for _, to := range e.loopsWithoutRetries() {
-		of(to).repeats = true
+		evidenceFor(to).repeats = true
 	}
 	for _, v := range e.visits {
-		v.foldRetries(of)
+		v.foldRetries(evidenceFor)
 		for _, c := range v.calls {
-			seen := of(c.to.endpoint)
-			if c.failed && !v.failed && !v.declined {
+			seen := evidenceFor(c.to.endpoint)
+			visitSucceeded := !v.failed && !v.declined
+			if c.failed && visitSucceeded {
 				seen.tolerated++
 			} else if c.failed && !v.abandoned {
 				seen.fatal++
 			}
 			if !v.failed && !v.partial {
-				if seen.calls++; c.follows || c.end > v.end+clockStep && !c.failed {
+				seen.calls++
+				endsAfterVisit := c.end > v.end+clockStep && !c.failed
+				if c.follows || endsAfterVisit {
 					seen.outlived++
 				}
 			}
@@ -176,7 +200,7 @@ func (e *Endpoint) policies() map[*Endpoint]Policy {
 	return policies
 }
 
-// policyOf returns that of the calls to an endpoint. The parts of a split one share it.
+// policyOf returns the policy of e's calls to an endpoint. All parts of a split endpoint share one policy.
 func (e *Endpoint) policyOf(to *Endpoint) Policy { return e.policy[to.Whole()] }
 
 func (e *Endpoint) fallsBackTo(to *Endpoint) bool {
@@ -188,7 +212,7 @@ func (e *Endpoint) fallsBackTo(to *Endpoint) bool {
 	return false
 }
 
-// countErrors finds the share of the requests whose failure begins at the endpoint.
+// countErrors sets e.Errors to the share of requests whose failure originates at e, not in a call that it awaits.
 func (e *Endpoint) countErrors() {
 	isFatal := func(c call) bool {
 		p := e.policyOf(c.to.endpoint)
@@ -196,37 +220,59 @@ func (e *Endpoint) countErrors() {
 	}
 	failures := e.refused
 	for _, v := range e.visits {
-		if v.failed && !v.abandoned && !slices.ContainsFunc(v.calls, isFatal) {
+		failedByItself := v.failed && !v.abandoned && !slices.ContainsFunc(v.calls, isFatal)
+		if failedByItself {
 			failures++
 		}
 	}
 	e.Errors = float64(failures) / float64(max(1, len(e.visits)+e.refused))
 }
 
+const (
+	// detachedOneIn makes a call asynchronous if more than one in this many were not awaited. These are all
+	// heuristics.
+	detachedOneIn = 5
+	// toleratedPerFatal is how many tolerated failures an optional call needs for each fatal one.
+	toleratedPerFatal = 5
+	// retriesMax caps the inferred number of retries.
+	retriesMax = 100
+	// backoffSamplesMin is how many backoffs are needed to rule out jitter.
+	backoffSamplesMin = 5
+	// timeoutSamplesMin is how many timeouts of similar length are needed to outweigh a few slower successes.
+	timeoutSamplesMin = 3
+	// slowSuccessOneIn limits these slower successes to one in this many.
+	slowSuccessOneIn = 200
+)
+
+// policy infers whether the call is asynchronous or optional, and its retries, backoff and timeout.
 func (seen *evidence) policy() Policy {
 	// An awaited call never outlives its visit. One that is not awaited often ends in time by chance.
-	p := Policy{Detached: 5*seen.outlived > seen.calls, Retries: min(seen.retries, 100)}
+	p := Policy{Detached: detachedOneIn*seen.outlived > seen.calls, Retries: min(seen.retries, retriesMax)}
 	// A visit may fail for a reason of its own beside an optional call. In doubt a call is required.
-	p.Optional = seen.tolerated > 0 && seen.tolerated >= 5*seen.fatal && !p.Detached
+	p.Optional = seen.tolerated > 0 && seen.tolerated >= toleratedPerFatal*seen.fatal && !p.Detached
 	for _, pause := range seen.pauses {
 		p.Backoff += time.Duration(pause / int64(len(seen.pauses)))
 	}
-	if slices.Sort(seen.pauses); len(seen.pauses) >= 5 {
-		p.Steady = 4*quantile(seen.pauses, 0.9) < 5*quantile(seen.pauses, 0.1)
+	if slices.Sort(seen.pauses); len(seen.pauses) >= backoffSamplesMin {
+		p.Steady = 4*quantile(seen.pauses, 0.9) < 5*quantile(seen.pauses, 0.1) // the p90 is within 25% of the p10
 	}
 	if len(seen.timeouts) == 0 {
 		return p
 	}
-	// A time-out cuts calls at one length, and hardly any success is longer. A cancellation from above cuts at any.
+	// A timeout ends calls after a fixed duration, and hardly any success takes longer. A cancellation by an
+	// upstream caller can end them after any duration.
 	limit := median(seen.timeouts)
 	longer := 0
 	for _, d := range seen.successes {
-		if d > limit+limit/20 {
+		if d > limit+limit/20 { // allow a timer to fire 5% late
 			longer++
 		}
 	}
-	agree := len(seen.timeouts) >= 3 && 10*quantile(seen.timeouts, 0.7) <= 11*quantile(seen.timeouts, 0.3)
-	if limit >= clockStep && (longer == 0 || agree && 200*longer <= len(seen.successes)) && limit <= int64(24*time.Hour) {
+	// The timeouts agree if their p70 is within 10% of their p30.
+	agree := len(seen.timeouts) >= timeoutSamplesMin && 10*quantile(seen.timeouts, 0.7) <= 11*quantile(seen.timeouts, 0.3)
+	boundsSuccesses := longer == 0 || agree && slowSuccessOneIn*longer <= len(seen.successes)
+	isPlausible := limit >= clockStep && limit <= int64(24*time.Hour)
+	if isPlausible && boundsSuccesses {
 		p.Timeout = time.Duration(math.Round(Round(float64(limit), 0.03)))
 	}
 	return p

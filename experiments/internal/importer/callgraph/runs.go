@@ -2,21 +2,24 @@ package callgraph
 
 import "slices"
 
-// nearby is how many calls before and after one are looked at, so that time grows in proportion.
+// nearby is how many earlier calls runsOf examines for each call. The limit keeps its running time linear.
 const nearby = 64
 
+// run is a series of consecutive or overlapping calls from one visit to one endpoint.
 type run struct {
 	to         *Endpoint
 	start, end int64
 	count      int64
-	busy       int64 // the sum of its calls' durations
-	last       int64 // when its last call began
-	firstEnd   int64 // when the first of them ended
-	split      bool  // it is a part of one, so its times are estimates
-	slot       *slot
+	busy       int64     // the sum of its calls' durations
+	last       int64     // when its last call began
+	firstEnd   int64     // when the first of them ended
+	split      bool      // it was split from a longer run, so its times are estimates
+	site       *callSite // nil until it is assigned
 }
 
-// runsOf joins the calls to one endpoint that overlap, or between which the visit waits for nothing else.
+// runsOf groups the calls of v into runs. A call extends the latest run to the same endpoint, unless the visit
+// waited for another call in between, or the call starts together with a new run to another endpoint. Asynchronous
+// calls count as taking no time.
 func (s *sequence) runsOf(v *visit) (runs []run) {
 	calls := make([]run, len(v.calls))
 	for i, c := range v.calls {
@@ -26,16 +29,16 @@ func (s *sequence) runsOf(v *visit) (runs []run) {
 		calls[i].busy, calls[i].last, calls[i].firstEnd = calls[i].end-c.start, c.start, calls[i].end
 	}
 	latest := map[*Endpoint]int{} // in runs
-	goesOn := func(i int) bool {
+	extendsRun := func(i int) bool {
 		j, ok := latest[calls[i].to]
 		return ok && !slices.ContainsFunc(calls[max(0, i-nearby):i], func(other run) bool { return other.separates(runs[j], calls[i]) })
 	}
 	for i, c := range calls {
-		joins := goesOn(i)
-		// If it begins together with something new, that is a new step of the program.
+		joins := extendsRun(i)
+		// Check two calls on either side: starting together with a new run marks a new stage of the program.
 		for k := max(0, i-2); joins && k < min(len(calls), i+3); k++ {
 			other, before := calls[k], runs[latest[c.to]]
-			isNew := k < i && runs[latest[other.to]].start == other.start || k > i && !goesOn(k)
+			isNew := k < i && runs[latest[other.to]].start == other.start || k > i && !extendsRun(k)
 			together := other.start >= before.end && max(other.start-c.start, c.start-other.start) <= clockStep && overlap(c.start, c.end, other.start, other.end)
 			joins = other.to == c.to || c.start < before.end || !together || !isNew
 		}
@@ -48,12 +51,16 @@ func (s *sequence) runsOf(v *visit) (runs []run) {
 	return runs
 }
 
-// separates tells whether the visit has waited for a call between a run and the next call to the run's endpoint.
+// separates reports whether the visit waited for the call r between the run before and the call next, which both
+// go to one endpoint. If so, next starts a new run.
 func (r run) separates(before, next run) bool {
-	if r.to == next.to || next.start < before.end-clockStep || overlap(before.start, before.end, next.start, next.end) || overlap(r.start, r.end, next.start, next.end) {
+	isConcurrent := next.start < before.end-clockStep || overlap(before.start, before.end, next.start, next.end) ||
+		overlap(r.start, r.end, next.start, next.end)
+	if r.to == next.to || isConcurrent {
 		return false
 	}
-	return r.end > before.end+clockStep || r.start > before.last && !overlap(before.start, before.end, r.start, r.end)
+	followsRun := r.start > before.last && !overlap(before.start, before.end, r.start, r.end)
+	return r.end > before.end+clockStep || followsRun
 }
 
 func (r *run) add(other run) {

@@ -6,32 +6,33 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
-// rootKey tells the requests apart that a sampler may treat differently.
+// rootKey identifies a request type by its root span. A sampler may use a different probability for each type.
 type rootKey struct {
 	service string
 	label
 }
 
-// share is the probability to which the traces of such requests are thinned.
-type share struct {
-	seen   []float32
-	usual  float32
-	credit map[float32]float64 // by the probability of a trace
+// sampling describes how the traces of one request type were sampled.
+type sampling struct {
+	seen   []float32           // the sampling probability of each trace; used only in surveySampling
+	usual  float32             // the median probability over all requests, including those that were not sampled
+	credit map[float32]float64 // by probability: the accumulated fraction of an oversampled trace that is due to be kept
 }
 
 func keyOfRoot(s *spans.Span) rootKey {
-	asked, _ := labelOfOperation(s.Operation)
-	return rootKey{s.Process.Service, asked}
+	requested, _ := labelOfOperation(s.Operation)
+	return rootKey{s.Process.Service, requested}
 }
 
-// surveySampling finds for each sort of request the probability with which most of them were sampled.
+// surveySampling finds the usual sampling probability of each request type. It is a weighted median, in which a
+// trace sampled with probability p represents 1/p requests.
 func (in *inference) surveySampling(all []spans.Span) {
-	in.shares = map[rootKey]*share{}
+	in.shares = map[rootKey]*sampling{}
 	for i := range all {
 		if s := &all[i]; s.Parent == 0 && s.Sampled > 0 {
 			key := keyOfRoot(s)
 			if in.shares[key] == nil {
-				in.shares[key] = new(share)
+				in.shares[key] = new(sampling)
 			}
 			in.shares[key].seen = append(in.shares[key].seen, s.Sampled)
 		}
@@ -49,8 +50,12 @@ func (in *inference) surveySampling(all []spans.Span) {
 	}
 }
 
-// weigh returns for how many requests a trace stands, or 0 if it is left out. A sampler that prefers failed or slow
-// requests would bias all shares and times, so of those only as many are kept as of the others.
+// oversampledRatio is the multiple of the usual probability from which a trace is oversampled. It is a heuristic.
+const oversampledRatio = 1.5
+
+// weigh returns how many requests a trace represents, or 0 if the trace must be dropped. A sampler that prefers
+// failed or slow requests would bias error rates and latencies, so oversampled traces are deterministically
+// downsampled to the usual probability.
 func (in *inference) weigh(t *tree) float64 {
 	if t.sampled == 0 {
 		return 1
@@ -60,7 +65,7 @@ func (in *inference) weigh(t *tree) float64 {
 		return 1 / float64(t.sampled)
 	}
 	s := in.shares[keyOfRoot(t.nodes[root].Span)]
-	if t.sampled < 1.5*s.usual {
+	if t.sampled < oversampledRatio*s.usual {
 		return 1 / float64(t.sampled)
 	} else if s.credit == nil {
 		s.credit = map[float32]float64{}

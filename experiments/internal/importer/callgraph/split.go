@@ -8,18 +8,20 @@ import (
 	"nines/sim/words"
 )
 
+// Heuristics for deciding when to split. The shares are fractions of an entry point's requests.
 const (
-	vitalLeast    = 0.8  // of an entry's requests; a system that fewer need is far from stopping them
-	misjudgedMost = 0.05 // of an entry's requests, by which a scenario may miss the share that need a vital system
-	distortedMost = 0.1  // the same for any other system
-	unlikely      = 4.6  // the surprise at what chance gives once in a hundred
+	criticalShareMin = 0.8  // a system is critical if at least this share depends on it
+	criticalErrorMax = 0.05 // the tolerated error in the share that depends on a critical system
+	otherErrorMax    = 0.1  // the same for any other system
+	moderateEvidence = 4.6  // a log-likelihood ratio of about ln(100)
 
 	splitEndpointsMax = 3 * EndpointsMax // of a service
 )
 
-// splitEndpoints keeps what an entry needs if that is decided across services. A gateway may have one
-// route for all pages, and send each checkout to one service. So its visits that lead there become an
-// endpoint of their own, which the checkout calls.
+// splitEndpoints preserves dependencies that are correlated across services. For example, a gateway has one route
+// for all pages, and calls the payment service only for checkouts. If that call were random, most simulated
+// checkouts would survive a payment outage. So the gateway's visits that need payments become a separate endpoint,
+// which checkouts call.
 func (in *inference) splitEndpoints(endpointsMax int) {
 	for _, s := range in.Systems {
 		n, mixed := newNeed(s), map[*Endpoint]bool{}
@@ -34,8 +36,9 @@ func (in *inference) splitEndpoints(endpointsMax int) {
 	}
 }
 
-// misjudges tells whether a scenario would be wrong on how many requests of an endpoint need the system.
-// It then also combines calls that no request makes together, which lengthens the tail of the latency.
+// misjudges reports whether the modelled share of e's requests that depend on the system differs significantly
+// from the traced share. Such a model also combines calls that no real request makes together, which inflates tail
+// latency.
 func (n need) misjudges(e *Endpoint) bool {
 	if !n.varies(e) || !slices.ContainsFunc(e.demand.uses, func(u use) bool { return n.varies(u.to) }) {
 		return false
@@ -46,19 +49,19 @@ func (n need) misjudges(e *Endpoint) bool {
 			needing += n.traced(e, v)
 		}
 	}
-	traced, drawn := needing/float64(e.demand.visits), n.of(e)
-	tolerated := distortedMost
-	if max(traced, drawn) >= vitalLeast {
-		tolerated = misjudgedMost
+	traced, drawn := needing/float64(e.demand.visits), n.modelled(e)
+	tolerated := otherErrorMax
+	if max(traced, drawn) >= criticalShareMin {
+		tolerated = criticalErrorMax
 	}
 	if math.Abs(traced-drawn) <= tolerated {
 		return false
 	}
-	evidence := surprise(traced, drawn, e.demand.visits)
-	return evidence > beyondChance || traced == 1 && evidence > unlikely
+	evidence := logLikelihoodRatio(traced, drawn, e.demand.visits)
+	return evidence > strongEvidence || traced == 1 && evidence > moderateEvidence
 }
 
-// addVarying adds the endpoints behind one of which only some requests need the system.
+// addVarying adds to found the endpoints downstream of e at which only some requests depend on the system.
 func (n need) addVarying(e *Endpoint, found map[*Endpoint]bool) {
 	for _, u := range e.demand.uses {
 		if !found[u.to] && n.varies(u.to) {
@@ -68,7 +71,8 @@ func (n need) addVarying(e *Endpoint, found map[*Endpoint]bool) {
 	}
 }
 
-// split gives the visits of some endpoints that need a system to new endpoints, and sends their callers there.
+// split divides each endpoint in mixed: the visits that depend on n's system move to a new endpoint, and their
+// callers are redirected to it. Endpoints that cannot be split are recorded in in.Unsplit.
 func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 	parts, moved := map[*Endpoint]*route{}, map[*visit]bool{}
 	for _, e := range in.endpoints() {
@@ -99,7 +103,7 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 	}
 }
 
-// addPart returns a new endpoint for some visits of one.
+// addPart adds and returns a copy of e for the given visits, which depend on the system needed.
 func (e *Endpoint) addPart(needed *System, visits []*visit) *Endpoint {
 	part := *e
 	part.Name, part.visits, part.origin = e.System.freeName(e.Whole().Name+"-with-"+needed.Name), visits, e.Whole()
@@ -107,7 +111,8 @@ func (e *Endpoint) addPart(needed *System, visits []*visit) *Endpoint {
 	return &part
 }
 
-// redirect lets the calls of an endpoint follow the visits that have moved. In doubt a call needs more.
+// redirect points e's calls at the new endpoints to which their callees' visits have moved. A call without a
+// server span is redirected too, because assuming the additional dependency is conservative.
 func (e *Endpoint) redirect(parts map[*Endpoint]*route, moved map[*visit]bool) {
 	e.demand = nil
 	for _, v := range e.visits {
@@ -122,7 +127,8 @@ func (e *Endpoint) redirect(parts map[*Endpoint]*route, moved map[*visit]bool) {
 // Whole returns the endpoint that one was split from, or itself.
 func (e *Endpoint) Whole() *Endpoint { return cmp.Or(e.origin, e) }
 
-// isFallback tells whether some call falls back to a system. It could not if that had several endpoints.
+// isFallback reports whether s is the fallback of any call. Such a system must not be split, because the
+// `fallback` key cannot name an endpoint.
 func (in *inference) isFallback(s *System) bool {
 	return slices.ContainsFunc(in.endpoints(), func(e *Endpoint) bool { return slices.ContainsFunc(s.Endpoints, e.fallsBackTo) })
 }

@@ -9,7 +9,7 @@ import (
 	"nines/sim/words"
 )
 
-// products are the kinds of nines by what traces call them.
+// products maps the database names used in traces to products of nines.
 var products = map[string]string{
 	"postgres": "postgres", "postgresql": "postgres", "mysql": "mysql", "mariadb": "mysql",
 	"redis": "redis", "valkey": "redis", "mongo": "mongodb", "mongodb": "mongodb",
@@ -17,17 +17,17 @@ var products = map[string]string{
 	"zookeeper": "zookeeper", "etcd": "etcd",
 }
 
-// brokers are likewise. Any other broker is a queue.
+// brokers maps the messaging system names used in traces to products. Any other broker gets the kind queue.
 var brokers = map[string]string{"kafka": "kafka", "rabbitmq": "rabbitmq", "amqp": "rabbitmq", "aws_sqs": "sqs", "aws.sqs": "sqs", "sqs": "sqs", "amazonsqs": "sqs"}
 
-// embedded are databases that run in the caller's process, so their time is its own.
+// embedded are databases that run in the caller's process, so their time counts as its self time.
 var embedded = []string{"sqlite", "sqlite3", "h2", "h2database", "hsqldb", "derby"}
 
-// changes are the beginnings of operations that write.
-var changes = strings.Fields(`insert update upsert delete del unlink replace merge create drop alter truncate commit put save store
+// writeVerbs lists the words and prefixes that mark a store operation as a write.
+var writeVerbs = strings.Fields(`insert update upsert delete del unlink replace merge create drop alter truncate commit put save store
 	set mset hset hmset hdel hincr incr decr add sadd srem zadd zrem zincr lpush rpush lpop rpop xadd append cas expire findandmodify bulk index`)
 
-// productOf returns the store that one of the words of a name is, or "".
+// productOf returns the product that a word in name refers to, such as redis for cart-redis, or "".
 func productOf(name string) string {
 	for _, word := range wordsOf(name) {
 		if kind := products[word]; kind != "" {
@@ -37,10 +37,14 @@ func productOf(name string) string {
 	return ""
 }
 
-// several is no name of a namespace.
-const several = "*"
+// severalNamespaces marks a service name that occurs in more than one namespace. It is not a valid namespace.
+const severalNamespaces = "*"
 
-// service returns the service of a span, or nil if the span is passed over.
+// aliasesMax bounds the Kubernetes workload names that are remembered for one service.
+const aliasesMax = 8
+
+// service returns the service that emitted a span, and creates it if needed. It returns nil for the spans of a
+// load balancer simulated by nines, which are skipped.
 func (in *inference) service(s *spans.Span) *System {
 	name := s.Process.Service
 	if s.Process.Simulated && strings.HasSuffix(name, ".balancer") {
@@ -51,7 +55,7 @@ func (in *inference) service(s *spans.Span) *System {
 	} else if known := in.services[s.Process]; known != nil {
 		return known
 	}
-	if in.namespaces[s.Process.Service] == several && s.Process.Namespace != "" {
+	if in.namespaces[s.Process.Service] == severalNamespaces && s.Process.Namespace != "" {
 		in.note("%s is in several namespaces, and each has a system of its own.", Plain(name))
 		name += "." + s.Process.Namespace
 	}
@@ -59,7 +63,7 @@ func (in *inference) service(s *spans.Span) *System {
 	if in.services[s.Process] == nil {
 		service.anonymous = s.Process.IsUnnamed()
 		service.Namespace = max(service.Namespace, s.Process.Namespace)
-		if s.Process.Workload != "" && len(service.Aliases) < 8 {
+		if s.Process.Workload != "" && len(service.Aliases) < aliasesMax {
 			service.Aliases = words.Once(service.Aliases, s.Process.Workload)
 		}
 	}
@@ -69,7 +73,7 @@ func (in *inference) service(s *spans.Span) *System {
 	return service
 }
 
-// hostOf leaves out what all names of a cluster end in.
+// hostOf returns a host name in lower case, without a Kubernetes suffix such as .svc.cluster.local.
 func hostOf(peer string) string {
 	host := strings.ToLower(peer)
 	if inCluster, _, ok := strings.Cut(host+".", ".svc."); ok {
@@ -78,15 +82,19 @@ func hostOf(peer string) string {
 	return host
 }
 
-// storeOf returns the operation that a span asks of a store, or nil.
+// storeOf returns the store operation that span n calls, or nil if n is not a query. It recognizes a store by the
+// database attributes, then by the host name, and finally by the span name.
 func (in *inference) storeOf(n *node) *route {
 	o := n.Operation
 	host := hostOf(o.Peer)
 	if host == "localhost" || host == n.system.Name && o.Store == "" {
 		host = ""
 	}
+	isTracedService := in.servers[host] && productOf(host) != "" // only named like a store
+	isNonHTTPClient := n.is(spans.Client) && o.Method == "" && o.Route == ""
+	isBareLeaf := n.children == nil && o.Peer == "" && o.Method == "" && !n.is(spans.Internal) && n.parent != nil
 	switch {
-	case n.is(spans.Server) || slices.Contains(embedded, o.Store) || in.servers[host] && productOf(host) != "":
+	case n.is(spans.Server), slices.Contains(embedded, o.Store), isTracedService:
 		return nil
 	case o.Store != "":
 		kind := cmp.Or(products[o.Store], productOf(host), "primary")
@@ -96,9 +104,9 @@ func (in *inference) storeOf(n *node) *route {
 			return to
 		}
 		return in.operation(kind, host, n)
-	case n.is(spans.Client) && o.Method == "" && o.Route == "" && productOf(host) != "":
+	case isNonHTTPClient && productOf(host) != "":
 		return in.operation(productOf(host), host, n)
-	case n.children == nil && o.Peer == "" && o.Method == "" && !n.is(spans.Internal) && n.parent != nil && productOf(o.Name) != "":
+	case isBareLeaf && productOf(o.Name) != "":
 		to := in.operation(productOf(o.Name), productOf(o.Name), n)
 		to.system.Unnamed = true
 		return to
@@ -106,6 +114,7 @@ func (in *inference) storeOf(n *node) *route {
 	return nil
 }
 
+// operation returns the route for the query of span n at the store with the given kind and name.
 func (in *inference) operation(kind, store string, n *node) *route {
 	return in.route(in.system(kind, store), label{text: cmp.Or(n.Operation.Verb, n.Operation.Name)}, nil)
 }
@@ -113,12 +122,13 @@ func (in *inference) operation(kind, store string, n *node) *route {
 // writes tells whether the name of an operation says that it changes something.
 func writes(operation string) bool {
 	return slices.ContainsFunc(wordsOf(operation), func(word string) bool {
-		return slices.ContainsFunc(changes, func(change string) bool {
+		return slices.ContainsFunc(writeVerbs, func(change string) bool {
 			return word == change || strings.HasPrefix(word, change) && strings.EqualFold(word, operation) && !strings.HasPrefix(word, "select")
 		})
 	})
 }
 
+// topicOf returns the system for the topic of a messaging operation. Each topic is a separate system.
 func (in *inference) topicOf(o *spans.Operation) *System {
 	broker := cmp.Or(o.Broker, strings.ToLower(o.Peer), "queue")
 	kind := cmp.Or(brokers[broker], "queue")

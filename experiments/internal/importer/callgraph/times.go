@@ -9,9 +9,16 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
-// fitLink finds the time of one message from the round trips, each of which has two. A scenario has one
-// link for all calls. If the callees differ by a quarter, and that is a twentieth of the latency, it is the
-// link of the nearest one.
+const (
+	// latencyParts makes an error matter only above 1/20 of the end-to-end latency. It is a heuristic.
+	latencyParts = 20
+	// roundTripParts makes callees differ only if they deviate by over 1/4 of the mean round trip. It is a heuristic.
+	roundTripParts = 4
+)
+
+// fitLink infers the one-way network latency from the round-trip times (client span minus server span). A scenario
+// uses one latency for all calls. If round trips differ substantially between callees, the nearest callee sets the
+// latency, and selfTimes adds the remainder to the other callees' service times.
 func (in *inference) fitLink() {
 	var all, nearest []float64
 	var bySystem [][]float64
@@ -39,18 +46,18 @@ func (in *inference) fitLink() {
 	for _, e := range in.Entries {
 		requests += float64(e.Requests)
 	}
-	if in.uneven = requests > 0 && off > max(requests*in.scale()/20, mean*float64(len(all))/4); in.uneven {
+	if in.uneven = requests > 0 && off > max(requests*in.scale()/latencyParts, mean*float64(len(all))/roundTripParts); in.uneven {
 		all = nearest
 	}
-	if all != nil { // a caller must have room for the trips of its calls that lack a client's span
-		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.scale()/20 {
+	if all != nil { // the round trips of calls without a client span must fit within the caller's self time
+		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.scale()/latencyParts {
 			all, in.uneven = tightest, true
 		}
 	}
 	in.Link = fit(all, in.scale()).halved()
 }
 
-// scale is the latency of the busiest entry. An error that is small beside it does not matter.
+// scale returns the median latency of the busiest entry point. Errors that are small relative to it are ignored.
 func (in *inference) scale() float64 {
 	if len(in.Entries) == 0 {
 		return 0
@@ -58,23 +65,26 @@ func (in *inference) scale() float64 {
 	return float64(in.Entries[0].P50)
 }
 
-// fitTimes finds the own times of a service, and the times of its queries.
+// fitTimes infers the concurrency limit of a service, and fits distributions to its self times and query times.
+// The time after the last call gets a separate distribution only if it is substantial.
 func (in *inference) fitTimes(s *System) {
-	own := make([][]sojourn, len(s.Endpoints))
+	own := make([][]timing, len(s.Endpoints))
 	for i, e := range s.Endpoints {
-		own[i] = in.ownTimes(e)
+		own[i] = in.selfTimes(e)
 	}
-	s.Threads = withoutWaits(own)
+	s.Threads = excludeQueued(own)
 	for i, e := range s.Endpoints {
 		var before, after, whole []float64
 		var sumAfter, sum float64
 		for _, one := range own[i] {
-			if one.counts {
+			if one.usable {
 				before, after, whole = append(before, one.time), append(after, one.after), append(whole, one.time+one.after)
 				sumAfter, sum = sumAfter+one.after, sum+one.time+one.after
 			}
 		}
-		if sumAfter < sum/5 || sumAfter < float64(len(after))*float64(clockStep) {
+		const selfTimeParts = 5 // heuristic: less than a fifth is not worth a separate key
+		isAfterNegligible := sumAfter < sum/selfTimeParts || sumAfter < float64(len(after))*float64(clockStep)
+		if isAfterNegligible {
 			e.Before = fit(whole, in.scale())
 		} else {
 			e.Before, e.After = fit(before, in.scale()), fit(after, in.scale())
@@ -83,12 +93,14 @@ func (in *inference) fitTimes(s *System) {
 	in.fitQueries(s)
 }
 
-func (in *inference) ownTimes(e *Endpoint) []sojourn {
+// selfTimes returns the self time per message of each visit of e, divided into the parts before and after the last
+// awaited call ends. It also accumulates e.Latency and e.Waiting, so it must be called only once per endpoint.
+func (in *inference) selfTimes(e *Endpoint) []timing {
 	detached, someSucceed := map[*Endpoint]bool{}, slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.failed })
 	for _, c := range e.Calls {
 		detached[c.To] = c.Detached
 	}
-	stays := make([]sojourn, 0, len(e.visits))
+	timings := make([]timing, 0, len(e.visits))
 	for _, v := range e.visits {
 		e.Latency += time.Duration(v.duration() / max(1, v.batch) / int64(len(e.visits)))
 		var waited float64
@@ -110,34 +122,39 @@ func (in *inference) ownTimes(e *Endpoint) []sojourn {
 		} else if in.uneven && v.trip > 0 {
 			waited -= max(0, float64(v.trip)-in.roundTrip())
 		}
-		one := sojourn{start: v.start, end: v.end, after: float64(v.end - last), counts: !v.failed || !someSucceed || v.abandoned && v.calls == nil && !v.outside}
+		// A failure may have ended the work early, so most failed visits are not used as samples.
+		usable := !v.failed || !someSucceed || v.abandoned && v.calls == nil && !v.outside
+		one := timing{start: v.start, end: v.end, after: float64(v.end - last), usable: usable}
 		if one.time = max(0, float64(v.duration())-waited-one.after); v.process != nil {
 			one.instance = v.process.Instance
 		}
 		one.time, one.after = in.withoutHiddenTrips(e, v, one.time, one.after)
 		one.time, one.after = one.time/float64(max(1, v.batch)), one.after/float64(max(1, v.batch))
-		stays = append(stays, one)
+		timings = append(timings, one)
 	}
-	return stays
+	return timings
 }
 
-// roundTrip is what a call takes in a scenario by itself.
+// roundTrip returns the mean network time that the simulation adds to each call.
 func (in *inference) roundTrip() float64 { return 2 * in.Link.Mean() }
 
-// fitQueries finds the times of the queries of a service. Its endpoints share a pool for each store.
+// fitQueries infers the connection pool sizes of a service, and fits a distribution to the time of each query. All
+// endpoints of the service share one pool per store.
 func (in *inference) fitQueries(s *System) {
 	type query struct{ by, to *Endpoint }
-	stays, queries := map[query][]sojourn{}, map[*System][]query{}
+	timings, queries := map[query][]timing{}, map[*System][]query{}
 	for _, e := range s.Endpoints {
 		failed, all := map[*System]int{}, map[*System]int{}
 		for _, v := range e.visits {
 			for _, c := range v.calls {
 				q := query{e, c.to.endpoint}
-				if store := q.to.System; store.Kind != Service && !store.Topic && v.process != nil {
-					if stays[q] == nil {
+				store := q.to.System
+				isQuery := store.Kind != Service && !store.Topic
+				if isQuery && v.process != nil {
+					if timings[q] == nil {
 						queries[store] = append(queries[store], q)
 					}
-					stays[q] = append(stays[q], sojourn{instance: v.process.Instance, start: c.start, end: c.end, time: float64(c.end - c.start), counts: !c.failed || c.timedOut})
+					timings[q] = append(timings[q], timing{instance: v.process.Instance, start: c.start, end: c.end, time: float64(c.end - c.start), usable: !c.failed || c.timedOut})
 					if all[store]++; c.failed && !c.timedOut {
 						failed[store]++
 					}
@@ -145,18 +162,18 @@ func (in *inference) fitQueries(s *System) {
 			}
 		}
 		for _, store := range in.Systems {
-			if 100*failed[store] > all[store] {
+			if 100*failed[store] > all[store] { // more than 1%
 				in.note("%s of the calls from %s to %s failed. A store has no key for that, so they succeed here.", Percent(float64(failed[store])/float64(all[store])), s.Name, store.Name)
 			}
 		}
 	}
 	s.Pools = map[*System]int64{}
-	for store, asked := range queries {
-		var pool [][]sojourn
-		for _, q := range asked {
-			pool = append(pool, stays[q])
+	for store, requested := range queries {
+		var pool [][]timing
+		for _, q := range requested {
+			pool = append(pool, timings[q])
 		}
-		if size := withoutWaits(pool); size > 0 && store.Kind != "zookeeper" {
+		if size := excludeQueued(pool); size > 0 && store.Kind != "zookeeper" {
 			s.Pools[store] = size
 		}
 	}
@@ -164,8 +181,8 @@ func (in *inference) fitQueries(s *System) {
 		for i := range e.Calls {
 			c := &e.Calls[i]
 			var times []float64
-			for _, one := range stays[query{e, c.To}] {
-				if one.counts {
+			for _, one := range timings[query{e, c.To}] {
+				if one.usable {
 					times = append(times, one.time*cmp.Or(c.share, 1))
 				}
 			}

@@ -11,20 +11,20 @@ import (
 // node is a span in its trace.
 type node struct {
 	*spans.Span
-	system   *System // nil: the span is passed over, and its children are those of its parent
+	system   *System // nil if the span is skipped; its children are then attached to its parent
 	parent   *node
-	children []*node // by their starts
-	depth    int32   // 0: not known yet; -1: being found out
+	children []*node // sorted by start time
+	depth    int32   // 0 if not yet computed, and -1 while it is being computed
 }
 
-// tree is one trace. Its memory serves the next one.
+// tree holds the linked spans of one trace. Its slices are reused for the next trace.
 type tree struct {
 	nodes     []node
-	order     []*node
-	tops      []*node // without a parent in the trace
-	orphans   map[*node]bool
-	sampled   float32
-	simulated bool
+	order     []*node        // the nodes that are not skipped, sorted by start time
+	tops      []*node        // without a parent in the trace
+	orphans   map[*node]bool // the tops that refer to a parent which is missing
+	sampled   float32        // the sampling probability; 0 if unknown
+	simulated bool           // the trace was written by nines trace
 }
 
 // build links the spans of a trace, which are sorted by their IDs.
@@ -35,7 +35,7 @@ func (t *tree) build(trace []spans.Span, service func(*spans.Span) *System) erro
 	t.simulated = root >= 0 && trace[root].Process.Simulated
 	for i := range trace {
 		t.nodes = append(t.nodes, node{Span: &trace[i]})
-		if !t.simulated || trace[i].Process != trace[root].Process { // nines gives its loads spans too
+		if !t.simulated || trace[i].Process != trace[root].Process { // skip the spans of simulated clients
 			t.nodes[i].system = service(&trace[i])
 		}
 		if p := trace[i].Sampled; p > 0 && (t.sampled == 0 || trace[i].Parent == 0) {
@@ -54,7 +54,8 @@ func (t *tree) build(trace []spans.Span, service func(*spans.Span) *System) erro
 	return nil
 }
 
-// parentOf knows that a client and its server may share an ID. Children then belong to the server.
+// parentOf returns the parent of n, or nil. In Zipkin, a client span and its server span can share an ID. The
+// client is then the parent of the server, and the server is the parent of spans that refer to the ID.
 func (t *tree) parentOf(n *node) *node {
 	if n.Operation.Kind == spans.Server {
 		same := t.withID(n.ID)
@@ -77,16 +78,21 @@ func (t *tree) parentOf(n *node) *node {
 	return parent
 }
 
-// withID returns the spans of an ID. It returns few, so that a damaged trace takes no longer than another.
+// sameIDMax keeps a malformed trace, in which many spans share an ID, from taking quadratic time.
+const sameIDMax = 8
+
+// withID returns up to sameIDMax nodes that have the given span ID.
 func (t *tree) withID(id uint64) []node {
 	from, _ := slices.BinarySearchFunc(t.nodes, id, func(n node, id uint64) int { return cmp.Compare(n.ID, id) })
 	to := from
-	for to < min(len(t.nodes), from+8) && t.nodes[to].ID == id {
+	for to < min(len(t.nodes), from+sameIDMax) && t.nodes[to].ID == id {
 		to++
 	}
 	return t.nodes[from:to]
 }
 
+// findDepth computes and caches the depth of n, where a root has depth 1. below is the recursion depth so far. It
+// returns an error if the parents form a cycle or the depth exceeds DepthMax.
 func (n *node) findDepth(below int) (int32, error) {
 	switch {
 	case n == nil:
@@ -106,7 +112,7 @@ func (n *node) findDepth(below int) (int32, error) {
 	return n.depth, nil
 }
 
-// link gives each node its children, and finds the tops.
+// link fills in the children of each node, and t.tops and t.orphans. It bypasses skipped spans.
 func (t *tree) link() {
 	for i := range t.nodes {
 		n := &t.nodes[i]
@@ -147,18 +153,20 @@ func (n *node) consumes() bool {
 	return step == spans.Receive || step == spans.Handle || n.is(spans.Consumer) && step == spans.NoStep
 }
 
-// answers tells whether a child of a span is the other side of a call.
-func (n *node) answers(parent *node) bool {
+// isCalleeOf reports whether n is the receiving side of a call that its parent span made.
+func (n *node) isCalleeOf(parent *node) bool {
 	return n.system != parent.system || n.is(spans.Server) && parent.is(spans.Client)
 }
 
-// wraps tells whether there are calls below a span that its own service makes.
-func (n *node) wraps() bool {
+// wrapsCalls reports whether a descendant of n in the same service makes a call. If so, n is only a wrapper, such
+// as a span around a retry loop.
+func (n *node) wrapsCalls() bool {
 	return slices.ContainsFunc(n.children, func(c *node) bool {
-		return c.system == n.system && !c.answers(n) && (c.is(spans.Client) || c.sends() || c.isAnswered() || c.wraps())
+		return c.system == n.system && !c.isCalleeOf(n) && (c.is(spans.Client) || c.sends() || c.hasCallee() || c.wrapsCalls())
 	})
 }
 
-func (n *node) isAnswered() bool {
-	return slices.ContainsFunc(n.children, func(c *node) bool { return c.answers(n) })
+// hasCallee reports whether a child of n is the receiving side of a call.
+func (n *node) hasCallee() bool {
+	return slices.ContainsFunc(n.children, func(c *node) bool { return c.isCalleeOf(n) })
 }

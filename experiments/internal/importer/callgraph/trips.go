@@ -8,11 +8,13 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
-// LinkGuessed stands in for the nanoseconds of one message if no call has both its spans.
+// LinkGuessed is the one-way network latency, in nanoseconds, assumed if no call has both a client and a server
+// span.
 const LinkGuessed = 100e3
 
-// hiddenTrips returns how many round trips are in the own time of a visit, and that time. A call
-// without a client's span has one, and calls that overlap share it.
+// hiddenTrips returns the number of network round trips hidden in the self time of v, and that self time. If a
+// call has no client span, only the server's time is known, so its round trip looks like work of the caller.
+// Overlapping calls count as one round trip.
 func (e *Endpoint) hiddenTrips(v *visit) (trips, own float64) {
 	reached, waited := v.start, int64(0)
 	for _, c := range v.calls { // by their starts
@@ -30,7 +32,8 @@ func (e *Endpoint) hiddenTrips(v *visit) (trips, own float64) {
 
 func (c call) lacksClient() bool { return c.operation == nil && c.callee != nil }
 
-// withoutHiddenTrips returns the own times of a visit less the round trips that a scenario adds by itself.
+// withoutHiddenTrips subtracts the hidden round trips from the self times of v before and after its last call. The
+// simulation adds network latency itself, so they would otherwise count twice.
 func (in *inference) withoutHiddenTrips(e *Endpoint, v *visit, before, after float64) (float64, float64) {
 	if !slices.ContainsFunc(v.calls, call.lacksClient) {
 		return before, after
@@ -44,8 +47,9 @@ func (in *inference) withoutHiddenTrips(e *Endpoint, v *visit, before, after flo
 	return left - min(after, left), min(after, left)
 }
 
-// tightestTrips returns the longest round trips that the own times of all endpoints have room for, and
-// by how many nanoseconds a longer one would exceed these in all.
+// tightestTrips checks a proposed round-trip time against the self times that must contain hidden round trips.
+// tightest holds the self time per round trip for the visits of the endpoint with the least time to spare, or is
+// nil if trip fits everywhere. excess is the total time by which trip exceeds the available self times.
 func (in *inference) tightestTrips(trip float64) (tightest []float64, excess float64) {
 	least := trip
 	for _, e := range in.endpoints() {

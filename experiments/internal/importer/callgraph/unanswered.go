@@ -11,19 +11,22 @@ import (
 	"nines/sim/words"
 )
 
-// resolve finds whom the calls without a server's span went to. A trace may be cut, or the callee may not be traced.
+// resolve infers the target of each call that has no server span, because the trace is incomplete or the callee is
+// not instrumented. It uses the target of the same call in other traces if that is unique, and otherwise the peer
+// host name. Calls that remain unresolved are removed.
 func (in *inference) resolve() {
-	type asking struct {
+	type clientCall struct {
 		by        *route
 		operation *spans.Operation
 	}
-	usual, traced := map[asking]*route{}, map[string]*System{}
+	usual, traced := map[clientCall]*route{}, map[string]*System{}
 	for _, v := range in.visits {
 		v.route.visits++
 		traced[strings.ToLower(v.route.system.Name)] = v.route.system
 		for _, c := range v.calls {
-			if c.to != nil && c.operation != nil && c.to.system.Kind == Service {
-				key := asking{v.route, c.operation}
+			hasBothSides := c.to != nil && c.operation != nil
+			if hasBothSides && c.to.system.Kind == Service {
+				key := clientCall{v.route, c.operation}
 				if known, ok := usual[key]; ok && known != c.to {
 					c.to = nil // the client's span does not tell the endpoint
 				}
@@ -31,10 +34,10 @@ func (in *inference) resolve() {
 			}
 		}
 	}
-	for _, v := range in.visits { // not those that are added
+	for _, v := range in.visits { // excludes the visits that byPeer appends during the loop
 		for i := range v.calls {
 			if c := &v.calls[i]; c.to == nil {
-				if c.to, c.unheard = usual[asking{v.route, c.operation}], c.failed; c.to == nil {
+				if c.to, c.failedAtClient = usual[clientCall{v.route, c.operation}], c.failed; c.to == nil {
 					c.to = in.byPeer(v, c, traced)
 				}
 				if c.to != nil {
@@ -54,59 +57,70 @@ func have(n int, thing string) string { return words.Count(n, thing) + words.Agr
 // publicDomain matches what follows the first dot of a host if that is no namespace.
 var publicDomain = regexp.MustCompile(`\.|^(com|org|net|app|cloud|[a-z]{2})$`)
 
-// byPeer goes by the host that a call names. The call then stands for a visit there.
+// byPeer resolves call c of visit v by the host name in its client span, or returns nil if that names no other
+// host. traced maps lower-case names to instrumented services. If no traced route matches, byPeer creates the
+// route, and the service if needed, and adds a visit with the times that the client observed.
 func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route {
 	host := hostOf(c.operation.Peer)
 	short, rest, _ := strings.Cut(host, ".")
 	callee := cmp.Or(traced[host], traced[host+"."+v.route.system.Namespace])
-	if private := strings.HasSuffix(host, ".local") || strings.HasSuffix(host, ".internal"); callee == nil && (private || len(host) < len(c.operation.Peer) || !publicDomain.MatchString(rest)) {
-		callee = traced[short] // with its namespace
+	private := strings.HasSuffix(host, ".local") || strings.HasSuffix(host, ".internal")
+	isInternal := private || len(host) < len(c.operation.Peer) || !publicDomain.MatchString(rest)
+	if callee == nil && isInternal {
+		callee = traced[short] // the rest of the host name is a namespace or an internal domain
 	}
-	if host == "" || short == "localhost" || callee == v.route.system {
+	namesNoOtherHost := host == "" || short == "localhost" || callee == v.route.system
+	if namesNoOtherHost {
 		if !slices.Contains(embedded, c.operation.Store) {
 			in.unanswered++
 		}
 		return nil
 	}
-	asked, rank := labelOfOperation(c.operation)
-	if rank == 0 && c.operation.Proxy && v.route.path { // a proxy passes the request on
-		asked = v.route.label
+	requested, rank := labelOfOperation(c.operation)
+	forwardsRequest := rank == rankSpanName && c.operation.Proxy && v.route.path
+	if forwardsRequest {
+		requested = v.route.label
 	}
 	if callee == nil {
-		callee, asked = in.system(Service, host), label{}
+		callee, requested = in.system(Service, host), label{}
 		callee.Untraced, callee.private = true, len(host) < len(c.operation.Peer)
-	} else if likely := in.likeliest(callee, asked); likely != nil {
+	} else if likely := in.likeliest(callee, requested); likely != nil {
 		return likely
 	}
-	to := in.route(callee, asked, v)
-	c.unheard = false
+	to := in.route(callee, requested, v)
+	c.failedAtClient = false
 	in.visits = append(in.visits, &visit{route: to, start: c.start, end: c.end, failed: c.failed, abandoned: c.timedOut, outside: true, partial: !callee.Untraced})
 	return to
 }
 
-// likeliest returns the traced route that a client asks for. If the client does not say, it is the busiest.
-func (in *inference) likeliest(callee *System, asked label) *route {
-	if same := in.routes[routeKey{callee, asked, 0}]; asked.path && same != nil && same.visits > 0 {
+// routesSearched bounds the cost of matching one call by name.
+const routesSearched = 100
+
+// likeliest returns the traced route of callee that matches the label of a client span. Without a match, it
+// returns nil if the label is an HTTP path, and otherwise the busiest route.
+func (in *inference) likeliest(callee *System, requested label) *route {
+	if same := in.routes[routeKey{callee, requested, 0}]; requested.path && same != nil && same.visits > 0 {
 		return same
 	}
 	if callee.routes == nil {
 		callee.routes = slices.SortedFunc(maps.Values(in.routes), compareRoutes)
 		callee.routes = slices.Clone(slices.DeleteFunc(callee.routes, func(r *route) bool { return r.system != callee || r.visits == 0 }))
 	}
-	name := asked.name()
-	if i := slices.IndexFunc(callee.routes[:min(len(callee.routes), 100)], func(r *route) bool { return r.name() == name }); i >= 0 {
+	name := requested.name()
+	if i := slices.IndexFunc(callee.routes[:min(len(callee.routes), routesSearched)], func(r *route) bool { return r.name() == name }); i >= 0 {
 		return callee.routes[i]
-	} else if asked.path {
+	} else if requested.path {
 		return nil
 	}
 	return callee.routes[0]
 }
 
-// countRefusals charges an endpoint with the failures that only its callers have seen.
+// countRefusals counts, for each endpoint, the failures that only its clients recorded, such as refused
+// connections.
 func (in *inference) countRefusals() {
 	for _, v := range in.visits {
 		for _, c := range v.calls {
-			if c.unheard && !v.abandoned {
+			if c.failedAtClient && !v.abandoned {
 				c.to.endpoint.refused++
 			}
 		}

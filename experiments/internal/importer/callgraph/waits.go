@@ -6,39 +6,50 @@ import (
 	"sort"
 )
 
-// sojourn is the time of a request at something that only a few can use at once: a service, or a pool of connections.
-type sojourn struct {
+// timing records one request at a resource with limited concurrency: a service or a connection pool.
+type timing struct {
 	instance   string
 	start, end int64
-	ahead      int     // requests that were there when it came
-	time       float64 // of which a wait would be a part
-	after      float64
-	counts     bool // time is a sample
+	ahead      int     // how many requests were in flight on the instance when it arrived
+	time       float64 // the self time or query time, which includes any queueing delay
+	after      float64 // the self time after the last awaited call, which is not part of time
+	usable     bool    // it can be used for fitting a distribution
 }
 
-// withoutWaits finds how many requests a machine takes before further ones wait, and leaves those that waited
-// out of the samples. A simulation adds the waits again. It returns 0 if the times show no such number.
-func withoutWaits(groups [][]sojourn) (limit int64) {
+// excludeQueued infers the concurrency limit of an instance, above which requests queue, and returns it, or 0 if
+// the times show none. It marks the requests that queued as unusable, because the simulation adds queueing delay
+// itself. Each group holds the timings of one operation, and keeps at least one usable sample if it had any.
+func excludeQueued(groups [][]timing) (limit int64) {
 	busy := countAhead(groups)
-	for { // those that waited longest hide those that waited a little, so the search is repeated without them
-		lower := slowFrom(groups, busy)
-		if lower == 0 || limit > 0 && int64(lower) >= limit || inOneSpell(groups, lower) {
+	for { // long queueing delays mask short ones, so repeat the search after excluding them
+		lower := queueingThreshold(groups, busy)
+		foundNoLower := lower == 0 || limit > 0 && int64(lower) >= limit
+		if foundNoLower || isTransientSlowdown(groups, lower) {
 			return limit
 		}
 		limit = int64(lower)
 		for _, group := range groups {
-			if slices.ContainsFunc(group, func(one sojourn) bool { return one.counts && one.ahead < lower }) {
+			if slices.ContainsFunc(group, func(one timing) bool { return one.usable && one.ahead < lower }) {
 				for i := range group {
-					group[i].counts = group[i].counts && group[i].ahead < lower
+					group[i].usable = group[i].usable && group[i].ahead < lower
 				}
 			}
 		}
 	}
 }
 
-// inOneSpell tells whether those who met so many others came within a few tenths of all requests.
-// Then something was slow for a while, and the requests piled up because of that.
-func inOneSpell(groups [][]sojourn, ahead int) bool {
+const (
+	// surgeParts defines a surge: a tenth of the requests arrive within 1/15 of the period. It is a heuristic.
+	surgeParts = 15
+	// concentrationRatio is the factor by which the two worst tenths must outnumber the other eight. It is a
+	// heuristic.
+	concentrationRatio = 4
+)
+
+// isTransientSlowdown reports whether the requests that found at least ahead others in flight are concentrated in
+// time, without a traffic surge to explain it. Then a slowdown caused the high concurrency, not the reverse, and
+// it is no evidence of a limit. The requests are divided into ten equal parts by arrival order.
+func isTransientSlowdown(groups [][]timing, ahead int) bool {
 	var starts []int64
 	for _, group := range groups {
 		for _, one := range group {
@@ -49,13 +60,13 @@ func inOneSpell(groups [][]sojourn, ahead int) bool {
 	var tenths [10]int
 	for _, group := range groups {
 		for _, one := range group {
-			if rank, _ := slices.BinarySearch(starts, one.start); one.counts && one.ahead >= ahead {
+			if rank, _ := slices.BinarySearch(starts, one.start); one.usable && one.ahead >= ahead {
 				tenths[int64(rank)*10/int64(len(starts))]++
 			}
 		}
 	}
 	worst, tenth := slices.Index(tenths[:], slices.Max(tenths[:])), len(starts)/10
-	if 15*(starts[(worst+1)*tenth-1]-starts[worst*tenth]) < starts[len(starts)-1]-starts[0] {
+	if surgeParts*(starts[(worst+1)*tenth-1]-starts[worst*tenth]) < starts[len(starts)-1]-starts[0] {
 		return false // they came faster than usual, so it was a surge
 	}
 	slices.Sort(tenths[:])
@@ -63,29 +74,32 @@ func inOneSpell(groups [][]sojourn, ahead int) bool {
 	for _, n := range tenths[:8] {
 		others += n
 	}
-	return 4*others < tenths[8]+tenths[9]
+	return concentrationRatio*others < tenths[8]+tenths[9]
 }
 
-// slowFrom returns the number of requests ahead that best separates long times from short ones, by a
-// rank test within each group, or 0. busy is the mean number of requests ahead.
-func slowFrom(groups [][]sojourn, busy float64) int {
+// queueingThreshold returns the number of requests in flight that best separates slow requests from fast ones, or
+// 0 if none does significantly. It applies a Wilcoxon rank-sum test to each candidate, with times ranked within
+// their group. busy is the mean number of requests in flight at an arrival.
+func queueingThreshold(groups [][]timing, busy float64) int {
 	const (
-		most        = 256
-		zLeast      = 5   // many numbers and many services are tried
-		effectLeast = 0.2 // the mean rank of those who wait, above that of the others
-		busyMost    = 5   // requests ahead for each worker. With more, too few would have found one free
+		most        = 256 // the largest candidate
+		queuedMin   = 10  // samples needed at or above a candidate
+		othersMin   = 30  // samples needed below it
+		zLeast      = 5   // a strict z-score, because many candidates and services are tested
+		effectLeast = 0.2 // the required difference in mean rank, on a scale from 0 to 1
+		busyMost    = 5   // requests in flight per worker; above this, hardly any would have avoided the queue
 	)
-	var count, ranks [most + 2]float64 // of those with so many ahead, and then of those with at least so many
+	var count, ranks [most + 2]float64 // index k covers requests with exactly k ahead, and later with at least k
 	for _, group := range groups {
 		var times []float64
 		for _, one := range group {
-			if one.counts {
+			if one.usable {
 				times = append(times, one.time)
 			}
 		}
 		slices.Sort(times)
 		for _, one := range group {
-			if one.counts {
+			if one.usable {
 				below, above := sort.SearchFloat64s(times, one.time), sort.SearchFloat64s(times, math.Nextafter(one.time, math.Inf(1)))
 				count[min(one.ahead, most)]++
 				ranks[min(one.ahead, most)] += float64(below+above)/float64(2*len(times)) - 0.5
@@ -96,18 +110,19 @@ func slowFrom(groups [][]sojourn, busy float64) int {
 		count[k], ranks[k] = count[k]+count[k+1], ranks[k]+ranks[k+1]
 	}
 	limit, best := 0, float64(zLeast)
-	for k := 1; k <= most && count[k] >= 10; k++ {
+	for k := 1; k <= most && count[k] >= queuedMin; k++ {
 		others := count[0] - count[k]
 		z, effect := ranks[k]*math.Sqrt(12*count[0]/count[k]/others), ranks[k]/count[k]+ranks[k]/others
-		if others >= 30 && z > best && effect >= effectLeast && busy < busyMost*float64(k) {
+		isPlausible := others >= othersMin && effect >= effectLeast && busy < busyMost*float64(k)
+		if isPlausible && z > best {
 			limit, best = k, z
 		}
 	}
 	return limit
 }
 
-// countAhead sets how many requests each one has met on its instance, and returns the mean of that.
-func countAhead(groups [][]sojourn) (mean float64) {
+// countAhead sets the field ahead of every timing, and returns its mean.
+func countAhead(groups [][]timing) (mean float64) {
 	starts, ends, n := map[string][]int64{}, map[string][]int64{}, 0
 	for _, group := range groups {
 		for _, one := range group {

@@ -6,21 +6,22 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// visit is one request or message that a service handled, with the calls that it made to handle it.
 type visit struct {
 	route      *route
 	process    *spans.Process
 	start, end int64
 	calls      []call
 	caller     *visit
-	batch      int64 // the messages that it handles at once; 0 is 1
-	trip       int64 // what its caller waited longer than it took; 0: not known
+	batch      int64 // the number of messages handled together; 0 means 1
+	trip       int64 // the network round trip: the client span's duration minus the visit's; 0 if unknown
 
 	failed    bool
-	declined  bool // it has answered with a 4xx
+	declined  bool // it responded with a 4xx status that is not a failure
 	abandoned bool // its caller had stopped waiting, so its failure is not its own
-	partial   bool // a part of it is missing, so it counts only if there is no better one
-	fragment  bool // it is what is left of a visit whose first span is missing
-	outside   bool // its times are those of its caller, with the network in them
+	partial   bool // its data is incomplete, so complete visits are preferred
+	fragment  bool // its server span is missing, or it is a health check; see dropFragments
+	outside   bool // its times come from the client span, so they include the network
 }
 
 func (v *visit) duration() int64 { return v.end - v.start }
@@ -33,7 +34,7 @@ type call struct {
 	start, end int64            // on the caller's clock
 
 	failed, timedOut bool
-	unheard          bool // it has failed, but no server's span says so
+	failedAtClient   bool // it has failed, but no server's span says so
 	follows          bool // the spans say that nobody waits for it
 }
 
@@ -52,7 +53,7 @@ type subscription struct {
 	route *route
 }
 
-// walk finds the visits of a trace.
+// walk records the visits and arrivals of a trace. weight is the number of requests that the trace represents.
 func (in *inference) walk(t *tree, weight float64) {
 	if t.simulated {
 		in.note("nines trace chooses failed and slow requests, so rates, errors and times are not the usual ones. " +
@@ -62,19 +63,21 @@ func (in *inference) walk(t *tree, weight float64) {
 	for _, top := range t.tops {
 		orphan := t.orphans[top]
 		fetch := slices.IndexFunc(top.children, (*node).consumes)
+		hasPoll := fetch >= 0 && !top.is(spans.Server) && !top.sends()
+		isPollLoop := hasPoll && top.children[fetch].system == top.system && top.children[fetch].children == nil
 		switch {
 		case top.consumes():
 			in.consume(top, nil, nil, weight)
-		case fetch >= 0 && !top.is(spans.Server) && !top.sends() && top.children[fetch].system == top.system && top.children[fetch].children == nil:
-			// The span is one turn of a consumer's loop. It waits for the message, which is no work.
+		case isPollLoop:
+			// The span is one iteration of a consumer's loop. The wait for the message is not service time.
 			n := top.children[fetch]
 			v := in.handle(slices.Delete(top.children, fetch, fetch+1), n, nil, nil, weight)
 			v.start, v.end, v.partial = min(n.End, top.End), top.End, false
 		default:
-			v := in.serve([]*node{top}, nil, labelOf(top))
+			v := in.addVisit([]*node{top}, nil, labelOf(top))
 			v.fragment = orphan && !top.is(spans.Server) && !top.is(spans.Unspecified)
 			v.partial = v.partial || v.fragment
-			if v.isProbe() { // it needs nothing, so it would pass for users who are served
+			if v.isProbe() { // counting health checks as user requests would overstate availability
 				v.fragment = true
 				in.probes["/"+v.route.text] = true
 				continue
@@ -87,38 +90,42 @@ func (in *inference) walk(t *tree, weight float64) {
 	}
 }
 
-// serve makes a visit of some spans of one service, and the visits of all that they call.
-func (in *inference) serve(tops []*node, caller *visit, asked label) *visit {
+// addVisit records and returns the visit whose outermost spans are tops, which belong to one service. It
+// recursively records the visits of their callees. caller is nil for an arrival.
+func (in *inference) addVisit(tops []*node, caller *visit, requested label) *visit {
 	first := tops[0]
-	v := &visit{route: in.route(first.system, asked, caller), process: first.Process, start: first.Start, end: first.End, caller: caller}
+	v := &visit{route: in.route(first.system, requested, caller), process: first.Process, start: first.Start, end: first.End, caller: caller}
 	in.visits = append(in.visits, v)
 	for _, n := range tops {
 		v.end, v.failed, v.partial = max(v.end, n.End), v.failed || n.Failed, v.partial || n.End == 0
 		if v.declined = v.declined || n.Declined; n.consumes() {
-			in.below(v, n)
+			in.addChildren(v, n)
 		} else {
-			in.within(v, n)
+			in.addSpan(v, n)
 		}
 	}
 	return v
 }
 
-// within adds what a span of a visit's own service does.
-func (in *inference) within(v *visit, n *node) {
-	answered := n.isAnswered()
+// addSpan classifies a span of v's own service as messaging, a query, a call or internal work, and records it in
+// v.
+func (in *inference) addSpan(v *visit, n *node) {
+	hasCallee := n.hasCallee()
+	// Some tracers set no span kind. An inner span whose only child is a callee then acts as the client span.
+	actsAsClient := n.is(spans.Unspecified) && len(n.children) == 1 && n.parent != nil && n.parent.system == n.system
 	switch {
 	case n.Operation.Step == spans.Settle:
 	case n.consumes():
 		in.consume(n, nil, v, 0)
 	case n.sends():
 		in.send(v, n)
-	case !answered && in.query(v, n):
-	case n.is(spans.Client) && !answered && !n.wraps():
+	case !hasCallee && in.addQuery(v, n):
+	case n.is(spans.Client) && !hasCallee && !n.wrapsCalls():
 		v.calls = append(v.calls, callOf(n, nil))
-	case answered && (n.is(spans.Client) || n.is(spans.Unspecified) && len(n.children) == 1 && n.parent != nil && n.parent.system == n.system):
-		in.ask(v, n)
+	case hasCallee && (n.is(spans.Client) || actsAsClient):
+		in.addCall(v, n)
 	default:
-		in.below(v, n)
+		in.addChildren(v, n)
 	}
 }
 
@@ -126,45 +133,52 @@ func callOf(n *node, to *route) call {
 	return call{to: to, operation: n.Operation, start: n.Start, end: n.End, failed: n.Failed, timedOut: n.TimedOut, follows: n.Follows}
 }
 
-// query adds the call of a span that asks a store, and tells whether it is one.
-func (in *inference) query(v *visit, n *node) bool {
+// addQuery records span n as a call from v to a store, and reports whether it did. It skips a span that only wraps
+// the real calls, as the span of an ORM does.
+func (in *inference) addQuery(v *visit, n *node) bool {
 	to := in.storeOf(n)
-	if to == nil || n.wraps() && (n.Operation.Store == "" || slices.ContainsFunc(n.children, func(c *node) bool { return c.Operation.Store != "" })) {
+	if to == nil || n.wrapsCalls() && (n.Operation.Store == "" || slices.ContainsFunc(n.children, func(c *node) bool { return c.Operation.Store != "" })) {
 		return false
 	}
 	v.calls = append(v.calls, callOf(n, to))
 	return true
 }
 
-// ask adds the call of a client span whose server has a span too.
-func (in *inference) ask(v *visit, n *node) {
-	servers := slices.DeleteFunc(slices.Clone(n.children), func(c *node) bool { return !c.answers(n) })
+// addCall records the call of a client span n that has a server span, and the callee's visit. It compares the two
+// spans to find the network round trip, a timeout, or an asynchronous call.
+func (in *inference) addCall(v *visit, n *node) {
+	servers := slices.DeleteFunc(slices.Clone(n.children), func(c *node) bool { return !c.isCalleeOf(n) })
 	server := servers[0]
-	if len(servers) > 1 || server.consumes() || n.End == 0 || server.is(spans.Client) && server.children == nil {
-		in.below(v, n)
+	isUnpaired := len(servers) > 1 || server.consumes() || n.End == 0 || server.is(spans.Client) && server.children == nil
+	if isUnpaired {
+		in.addChildren(v, n)
 		return
 	}
-	callee := in.serve(servers, v, labelOf(server))
+	callee := in.addVisit(servers, v, labelOf(server))
 	c, trip := callOf(n, callee.route), n.End-n.Start-callee.duration()
 	c.callee = callee
 	// Only durations are compared. A client that fails before its server has ended has given up.
 	c.timedOut = c.failed && (c.timedOut || trip < 0)
-	c.failed, c.follows = c.failed || callee.failed && !callee.partial && trip >= 0, c.follows || server.Follows
-	c.unheard = c.failed && !c.timedOut && !callee.failed
-	if callee.abandoned = c.timedOut; !c.failed && !callee.partial && trip >= 0 {
+	c.failed = c.failed || callee.failed && !callee.partial && trip >= 0
+	c.follows = c.follows || server.Follows
+	c.failedAtClient = c.failed && !c.timedOut && !callee.failed
+	callee.abandoned = c.timedOut
+	showsRoundTrip := !c.failed && !callee.partial && trip >= 0
+	if showsRoundTrip {
 		callee.trip = max(trip, 1)
 	}
+	// A client that succeeds long before its server finishes did not wait for it.
 	c.follows = c.follows || !c.failed && -trip > max(clockStep, callee.duration()/2)
 	v.calls = append(v.calls, c)
 }
 
-// below adds the children of a span that is no call itself.
-func (in *inference) below(v *visit, n *node) {
+// addChildren records in v the children of a span that is not itself a call.
+func (in *inference) addChildren(v *visit, n *node) {
 	var loose [][]*node // by service: spans of a visit that has no server span
 	for _, c := range n.children {
 		switch {
-		case !c.answers(n):
-			in.within(v, c)
+		case !c.isCalleeOf(n):
+			in.addSpan(v, c)
 		case c.consumes():
 			topic := in.consume(c, nil, v, 0)
 			v.calls = append(v.calls, call{to: in.route(topic, label{}, nil), start: n.End, end: n.End, follows: true})
@@ -189,10 +203,10 @@ func ofService(n *node) func([]*node) bool {
 	return func(group []*node) bool { return group[0].system == n.system }
 }
 
-// callWithoutClient has only the callee's clock, so it moves the call into the caller's time. If it fits
-// there, it counts as awaited.
-func (in *inference) callWithoutClient(v *visit, tops []*node, asked label) {
-	callee := in.serve(tops, v, asked)
+// callWithoutClient records a call that has only the callee's spans. Their clock may be skewed, so a call that is
+// no longer than v is shifted to lie within v, and thus counts as awaited.
+func (in *inference) callWithoutClient(v *visit, tops []*node, requested label) {
+	callee := in.addVisit(tops, v, requested)
 	c := call{to: callee.route, callee: callee, start: callee.start, end: callee.end, failed: callee.failed, follows: tops[0].Follows}
 	if callee.duration() <= v.duration() {
 		shift := max(v.start-c.start, min(0, v.end-c.end))
@@ -201,7 +215,8 @@ func (in *inference) callWithoutClient(v *visit, tops []*node, asked label) {
 	v.calls = append(v.calls, c)
 }
 
-// survey finds what one trace may need of another: who serves, and the publications to which some span links.
+// survey collects the facts that span several traces, before any trace is walked: sampling probabilities,
+// namespaces, which services have server spans, and the producer spans that links refer to.
 func (in *inference) survey(all []spans.Span) {
 	in.sends, in.servers = map[spans.Ref]*spans.Operation{}, map[string]bool{}
 	in.namespaces = map[string]string{}
@@ -210,7 +225,7 @@ func (in *inference) survey(all []spans.Span) {
 		if p := all[i].Process; in.namespaces[p.Service] == "" {
 			in.namespaces[p.Service] = p.Namespace
 		} else if p.Namespace != "" && in.namespaces[p.Service] != p.Namespace {
-			in.namespaces[p.Service] = several
+			in.namespaces[p.Service] = severalNamespaces
 		}
 		if all[i].Operation.Kind == spans.Server {
 			in.servers[all[i].Process.Service] = true

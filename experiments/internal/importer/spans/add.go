@@ -11,19 +11,21 @@ const unknown = "unknown"
 // resource is a resource of OTLP, or a process of Jaeger.
 type resource struct {
 	Process
-	host    string
+	host    string // identifies the instance if no other attribute does
 	isProxy bool
 }
 
-// sketch is what a span itself says about its process.
-type sketch struct {
+// processHint is what a span's own fields say about its process. The enclosing resource, which may come later in
+// the file, takes precedence.
+type processHint struct {
 	key string // Jaeger's processID
 	Process
 }
 
+// waitingSpan is a span whose resource has not been read yet.
 type waitingSpan struct {
-	index  int
-	sketch *sketch
+	index int // its position in the Set
+	hint  *processHint
 }
 
 // link is a link of OTLP, or a reference of Jaeger.
@@ -33,31 +35,36 @@ type link struct {
 	isDamaged bool
 }
 
-// add makes a span of a draft. A parent that cannot be read makes it unusable, because it would pass for load.
+// batchMax caps the batch size that a span can claim, because each message becomes a call.
+const batchMax = 1000
+
+// add converts a parsed object to a span and adds it to the set. A span with a malformed parent ID is rejected,
+// because it would look like a root span and count as external traffic.
 func (r *reader) add(d *draft) {
 	d.translate()
 	self, ok := d.ref()
 	parent, parentOK := decodeSpanID(d.text[parentID])
 	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[shared] == "true", Sampled: d.sampled()}
-	if !ok || !parentOK || r.isMisfit || !span.refer(d.links) {
+	isMalformed := !ok || !parentOK || r.hasWrongType
+	if isMalformed || !span.applyReferences(d.links) {
 		r.unusable++
 		return
 	}
 	if span.Start, span.End = nanoseconds(d.text[startNanos], d.text[endNanos]); span.End == 0 {
 		span.Start, span.End = microseconds(d.text[startMicros], d.text[duration])
 	}
-	span.Operation, span.Batch = r.set.operation(d.operation()), uint16(min(whole(d.text[batch]), 1000))
+	span.Operation, span.Batch = r.set.operation(d.operation()), uint16(min(parseCount(d.text[batch]), batchMax))
 	span.Failed, span.TimedOut = d.outcome(span.Operation.Kind)
-	span.Declined = !span.Failed && whole(d.text[httpStatus])/100 == 4
-	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.sketches.one(sketch{clip(d.text[processKey]), d.process()})})
+	span.Declined = !span.Failed && parseCount(d.text[httpStatus])/100 == 4
+	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.hints.intern(processHint{clip(d.text[processKey]), d.process()})})
 	r.set.add(span)
 	r.err = r.set.check()
-	r.limit(len(r.sketches), ProcessesMax, "instances of services")
+	r.limit(len(r.hints), ProcessesMax, "instances of services")
 }
 
-// refer takes the parent from Jaeger's references, and keeps the others as links. It tells whether
-// the parent could be read.
-func (s *Span) refer(links []link) bool {
+// applyReferences takes a missing parent from Jaeger's references, preferring CHILD_OF to FOLLOWS_FROM, and keeps
+// the other references as links. It returns false if a CHILD_OF reference is malformed.
+func (s *Span) applyReferences(links []link) bool {
 	for _, refType := range []string{"CHILD_OF", "FOLLOWS_FROM", ""} {
 		for _, l := range links {
 			switch {
@@ -75,15 +82,16 @@ func (s *Span) refer(links []link) bool {
 	return true
 }
 
-// assign gives a process to each span that waits for one, from the first given on.
+// assign sets the process of the spans in r.waiting[first:], and removes them from that list. resourceOf looks up
+// a resource by Jaeger's process ID.
 func (r *reader) assign(first int, resourceOf func(key string) resource) {
 	for _, w := range r.waiting[first:] {
-		from, span := resourceOf(w.sketch.key), r.set.at(w.index)
-		p := from.or(w.sketch.Process).or(Process{Instance: from.host})
+		from, span := resourceOf(w.hint.key), r.set.at(w.index)
+		p := from.or(w.hint.Process).or(Process{Instance: from.host})
 		if p.IsUnnamed() {
 			p.Service = cmp.Or(p.Workload, p.Service)
 		}
-		span.Process = r.set.processes.one(p)
+		span.Process = r.set.processes.intern(p)
 		if from.isProxy {
 			proxied := *span.Operation
 			proxied.Proxy = true
@@ -93,7 +101,7 @@ func (r *reader) assign(first int, resourceOf func(key string) resource) {
 	r.waiting, r.err = r.waiting[:first], r.set.check()
 }
 
-// or fills what a process lacks from another.
+// or returns p with its empty fields filled from q.
 func (p Process) or(q Process) Process {
 	if p.Service == unknown {
 		p.Service = ""

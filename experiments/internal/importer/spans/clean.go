@@ -11,9 +11,10 @@ import (
 const (
 	anyID    = "{id}"
 	textMax  = 160 // bytes of any field
-	stepsMax = 9   // in which names, paths and routes get shorter
+	stepsMax = 9   // how often Operation.shorten can shorten names further
 )
 
+// verbs holds the first words of SQL statements and of Redis, memcached and MongoDB commands.
 var verbs = table(map[bool]string{true: `SELECT INSERT UPDATE DELETE UPSERT MERGE REPLACE WITH CALL EXEC EXECUTE BEGIN COMMIT
 	ROLLBACK SAVEPOINT CREATE ALTER DROP TRUNCATE GRANT SHOW EXPLAIN COPY LOCK PREPARE DECLARE MATCH QUERY BATCH
 	GET GETS GET_MULTI GETEX GETDEL GETSET MGET SET SETEX PSETEX SETNX MSET ADD CAS TOUCH APPEND DEL UNLINK EXISTS EXPIRE PEXPIRE
@@ -21,15 +22,15 @@ var verbs = table(map[bool]string{true: `SELECT INSERT UPDATE DELETE UPSERT MERG
 	LRANGE LLEN LTRIM SADD SREM SMEMBERS SISMEMBER ZADD ZREM ZRANGE ZREVRANGE ZRANGEBYSCORE ZSCORE ZINCRBY XADD XREAD XREADGROUP
 	EVAL EVALSHA MULTI PIPELINE PING AUTH HELLO FIND FINDONE FINDANDMODIFY AGGREGATE COUNT`})
 
-var methods = table(map[bool]string{true: "GET DELETE"}) // of HTTP, as far as they are verbs too
+var methods = table(map[bool]string{true: "GET DELETE"}) // the HTTP methods that are also database verbs
 
-// technical matches words with digits that are no identifiers.
+// technical matches technical terms that contain digits but are not IDs, such as v1beta1 and sha256.
 var technical = regexp.MustCompile(`^(?i:v\d{1,2}(\.\d{1,2}|(alpha|beta)\d?)?|base64|sha\d{3}|x509|[ila]1\d[ny]|h26\d|route53)$`)
 
 // patterns matches the parameters of routes that may hold a question mark or a slash.
 var patterns = regexp.MustCompile(`\(\?P?<[^)]*\)|\{[^}]*\}`)
 
-// secrets are the segments of a path after which even a plain word may be one.
+// secrets holds the path segments that may be followed by a secret, even one that looks like a plain word.
 var secrets = table(map[bool]string{true: "token tokens secret secrets key keys apikey password session sessions"})
 
 // clauses are pairs of words that show a statement, wherever it is in a name.
@@ -64,6 +65,7 @@ func firstWord(text string) string {
 	}
 }
 
+// verbOf returns the first word of a statement in upper case if it is a known database verb, and otherwise "".
 func verbOf(statement string) string {
 	if word := strings.ToUpper(firstWord(statement)); verbs[word] {
 		return word
@@ -71,7 +73,8 @@ func verbOf(statement string) string {
 	return ""
 }
 
-// isStatement tells whether a name is a statement or a command with a key, although no attribute says so.
+// isStatement reports whether a span name looks like a database statement, or a command with a key such as "GET
+// user:1". Such a name may contain private data even if the span has no database attributes.
 func isStatement(name string, o *Operation) bool {
 	name = strings.TrimSpace(name)
 	i := strings.IndexFunc(name, unicode.IsSpace)
@@ -86,7 +89,9 @@ func isStatement(name string, o *Operation) bool {
 		}
 	}
 	isURL := strings.HasPrefix(rest, "/") || strings.Contains(rest, "://")
-	if verb == "" || o.Step != NoStep || o.Method != "" || o.Route != "" || methods[verb] && (o.Kind == Server || isURL) {
+	isOtherProtocol := o.Step != NoStep || o.Method != "" || o.Route != ""
+	looksLikeHTTP := methods[verb] && (o.Kind == Server || isURL)
+	if verb == "" || isOtherProtocol || looksLikeHTTP {
 		return false
 	}
 	return o.Kind == Client || name[:i] == verb || strings.ContainsAny(rest, `:=*'"(`)
@@ -98,32 +103,40 @@ func splitURL(url string) (host, path string) {
 		url = url[:i]
 	}
 	scheme, rest, found := strings.Cut(url, "//")
-	if !found || scheme != "" && (!strings.HasSuffix(scheme, ":") || strings.Contains(scheme, "/")) {
+	hasInvalidScheme := scheme != "" && (!strings.HasSuffix(scheme, ":") || strings.Contains(scheme, "/"))
+	if !found || hasInvalidScheme {
 		return "", url
 	}
 	host, path, _ = strings.Cut(rest, "/")
 	return host, "/" + path
 }
 
-// cleanHost returns a name without credentials and port, or "" for an address in numbers.
+// cleanHost returns the host name in an address, without credentials or port. It returns "" for an IP address or a
+// connection string.
 func cleanHost(name string) string {
 	host, path := splitURL(name)
 	host = cmp.Or(host, path)
 	host, port, _ := strings.Cut(host[strings.LastIndexByte(host, '@')+1:], ":")
 	port, _, _ = strings.Cut(port, ",")
-	if strings.Trim(host, "0123456789.") == "" || strings.Trim(port, "0123456789") != "" || strings.ContainsAny(host, "[=;") {
+	isIPv4 := strings.Trim(host, "0123456789.") == ""
+	hasOtherSyntax := strings.Trim(port, "0123456789") != "" || strings.ContainsAny(host, "[=;")
+	if isIPv4 || hasOtherSyntax {
 		return ""
 	}
 	return clip(host)
 }
 
-// cleanPath replaces the segments that are identifiers. Programmers number what they declare, so a
-// declared route may have segments such as step-12.
+// secretLengthMin is the shortest segment that is treated as a secret, so that /session/new is kept. It is a
+// heuristic.
+const secretLengthMin = 8
+
+// cleanPath replaces the path segments that are IDs or secrets with {id}. declared says that the path is a route
+// template written by a programmer, in which numbered segments such as step-12 are kept.
 func cleanPath(path string, declared bool) string {
 	segments := strings.SplitN(path, "/", textMax)
 	for i, segment := range segments {
 		segment, _, _ = strings.Cut(segment, ";")
-		isSecret := !declared && i > 0 && len(segment) >= 8 && secrets[segments[i-1]]
+		isSecret := !declared && i > 0 && len(segment) >= secretLengthMin && secrets[segments[i-1]]
 		if segments[i] = segment; isSecret || identifierAt(segment, declared) >= 0 || strings.Contains(segment, " ") {
 			segments[i] = anyID
 		}
@@ -131,6 +144,8 @@ func cleanPath(path string, declared bool) string {
 	return clip(strings.Join(segments, "/"))
 }
 
+// cleanRoute normalizes a route template, which may be a regular expression, and replaces its parameters with
+// {id}.
 func cleanRoute(route string) string {
 	if strings.Contains(route, "?") {
 		route = patterns.ReplaceAllString(route, anyID)
@@ -139,7 +154,8 @@ func cleanRoute(route string) string {
 	return cleanPath(route, true)
 }
 
-// cleanName treats each word of a name as a URL, or else keeps it up to its first identifier.
+// cleanName removes IDs and values from a span name. A word with a slash is cleaned as a URL. In any other word,
+// {id} replaces everything from the first ID on.
 func cleanName(name string) string {
 	name, _, _ = strings.Cut(name[:min(len(name), 4096)], "?")
 	words := strings.Fields(name)
@@ -162,7 +178,7 @@ func cleanName(name string) string {
 	return clip(strings.Join(words, " "))
 }
 
-// identifierAt returns where the first identifier in a word begins, or -1.
+// identifierAt returns the offset of the first ID in word, or -1. declared is as in cleanPath.
 func identifierAt(word string, declared bool) int {
 	if strings.ContainsAny(word, `@%={}<>[]'"&`) || len(word) > 1 && strings.ContainsAny(word[:1], ":*$") {
 		return 0
@@ -184,7 +200,23 @@ func identifierAt(word string, declared bool) int {
 	return -1
 }
 
-// isIdentifier tells whether a run of letters and digits looks counted or random.
+const (
+	// codeLengthMin is the length from which a hexadecimal or upper-case code is an ID. These lengths are all
+	// heuristics.
+	codeLengthMin = 8
+	// mixedLengthMin applies to mixed-case tokens of which over a third is capitals and digits, as in base64.
+	mixedLengthMin = 16
+	// declaredMixedLengthMin applies instead in declared names, which are often camel case.
+	declaredMixedLengthMin = 24
+	// lowerLengthMin applies to tokens without capitals.
+	lowerLengthMin = 32
+	// wordLengthMax is the length above which every token is an ID.
+	wordLengthMax = 60
+	// technicalLengthMax is the longest token that technical can match.
+	technicalLengthMax = 9
+)
+
+// isIdentifier reports whether a token looks like a serial number or a random ID. declared is as in cleanPath.
 func isIdentifier(token string, declared bool) bool {
 	var digits, upper, lower int
 	for _, c := range []byte(token) {
@@ -198,22 +230,25 @@ func isIdentifier(token string, declared bool) bool {
 		}
 	}
 	size := digits + upper + lower
+	isLong := size >= declaredMixedLengthMin || size >= mixedLengthMin && !declared
+	isMixed := lower > 0 && 3*(upper+digits) > size
 	switch {
-	case size >= 8 && strings.Trim(token, "0123456789abcdefABCDEF") == "": // hex
+	case size >= codeLengthMin && strings.Trim(token, "0123456789abcdefABCDEF") == "": // hex
 		return true
-	case (size >= 24 || size >= 16 && !declared) && lower > 0 && 3*(upper+digits) > size, size >= 32 && upper == 0, size > 60: // random
+	case isLong && isMixed, size >= lowerLengthMin && upper == 0, size > wordLengthMax: // random
 		return true
-	case digits == 0, declared && digits <= 2 && len(strings.TrimRight(token, "0123456789")) == len(token)-digits:
+	case digits == 0, declared && digits <= 2 && len(strings.TrimRight(token, "0123456789")) == len(token)-digits: // such as step12
 		return false
 	case digits == size:
 		return true
 	case digits == 1: // oauth2 and ListObjectsV2, but not OLJCESPC7Z
-		return size >= 8 && lower == 0
+		return size >= codeLengthMin && lower == 0
 	}
-	return size > 9 || !technical.MatchString(token)
+	return size > technicalLengthMax || !technical.MatchString(token)
 }
 
-// shorten leaves fewer parts of names and paths with each step. Routes say most, so they are cut last.
+// shorten truncates the name, path and route of an operation to reduce cardinality. Step 0 changes nothing, and
+// each further step keeps one segment fewer. Routes are the most informative, so they keep four more segments.
 func (o Operation) shorten(step int) Operation {
 	if step > 0 {
 		parts := stepsMax - step

@@ -10,15 +10,17 @@ var springOutcomes = map[string]string{
 	"INFORMATIONAL": "100", "SUCCESS": "200", "REDIRECTION": "300", "CLIENT_ERROR": "400", "SERVER_ERROR": "500", "UNKNOWN": "",
 }
 
-// translate turns the tags of single libraries into the facts of the conventions.
+// translate converts library-specific tags to their equivalents in the OpenTelemetry semantic conventions.
 func (f *facts) translate() {
 	f.translateSpring()
 	f.translateDrivers()
 }
 
+// fill sets a fact unless it already has a value.
 func (f *facts) fill(which fact, value string) { f.text[which] = cmp.Or(f.text[which], value) }
 
-// translateSpring reads tags whose names are so plain that one alone may mean anything.
+// translateSpring converts Spring's HTTP tags. Their names are generic (method, uri, status), so they are used
+// only if the span has a known outcome, or both a method and a URI.
 func (f *facts) translateSpring() {
 	class, hasOutcome := springOutcomes[f.text[springOutcome]]
 	isHTTP := f.text[springURI] != "" || f.text[httpURL] != ""
@@ -30,9 +32,9 @@ func (f *facts) translateSpring() {
 		f.fill(httpPath, uri)
 	}
 	switch status := f.text[springStatus]; {
-	case whole(status) >= 100 && whole(status) < 600:
+	case parseCount(status) >= 100 && parseCount(status) < 600:
 		f.fill(httpStatus, status)
-	case status == "IO_ERROR" || status == "CLIENT_ERROR": // the client has got no answer
+	case status == "IO_ERROR" || status == "CLIENT_ERROR": // the client received no response
 		f.fill(errorTag, status)
 	default:
 		f.fill(httpStatus, class)
@@ -42,7 +44,7 @@ func (f *facts) translateSpring() {
 	}
 }
 
-// translateDrivers knows a store by a tag that only its clients write.
+// translateDrivers recognizes a database by a tag that only its client library writes.
 func (f *facts) translateDrivers() {
 	if f.text[cassandraQuery] != "" || f.text[cassandraKeyspace] != "" {
 		f.fill(dbSystem, "cassandra")

@@ -11,12 +11,13 @@ import (
 	"nines/sim/words"
 )
 
-// noEnvironment is that of a trace which names none, although its service does elsewhere.
+// noEnvironment is the environment of an unlabelled trace that involves a service which is labelled in other
+// traces.
 const noEnvironment = "none"
 
 func environmentName(text string) string { return environments.Canonical(clip(text)) }
 
-// Environment is the traces of one.
+// Environment holds the traces of one deployment environment, such as production.
 type Environment struct {
 	Name  string // "" if no span names any, whichever was wanted
 	Spans []Span
@@ -63,13 +64,15 @@ func OneEnvironment(all []Span, wanted string) (Environment, error) {
 	return Environment{taken, kept, []string{note}}, nil
 }
 
-// environmentOf goes by where a trace begins, so that it keeps its calls to services that environments share.
-// It returns "" for a trace that belongs to any. labelled has the services that name an environment somewhere.
+// environmentOf returns the environment of the root span, or else of the earliest labelled span. The whole trace
+// gets that environment, so it keeps its calls to shared services. labelled holds the services that name an
+// environment in any trace. A trace that involves none of them belongs to every environment, and gives "".
 func environmentOf(trace []Span, labelled map[string]bool) string {
 	var first *Span
 	for i := range trace {
 		s := &trace[i]
-		if s.Process.Environment != "" && (first == nil || s.Parent == 0 || first.Parent != 0 && s.Start < first.Start) {
+		takesPrecedence := first == nil || s.Parent == 0 || first.Parent != 0 && s.Start < first.Start
+		if s.Process.Environment != "" && takesPrecedence {
 			first = s
 		}
 	}
@@ -82,7 +85,8 @@ func environmentOf(trace []Span, labelled map[string]bool) string {
 	return ""
 }
 
-// byPreference ranks all stages from staging on alike, so that the busiest of them comes first.
+// byPreference sorts environment names by stage, production first, and then by their number of traces. Staging and
+// all less preferred stages rank equally.
 func byPreference(traces map[string]int) []string {
 	ranks := map[string]environments.Stage{}
 	for name := range traces {
@@ -93,6 +97,7 @@ func byPreference(traces map[string]int) []string {
 	})
 }
 
+// servicesLost returns the sorted names of the services that have no span in kept.
 func servicesLost(services map[string]bool, kept []Span) []string {
 	lost := maps.Clone(services)
 	for i := range kept {
@@ -101,7 +106,7 @@ func servicesLost(services map[string]bool, kept []Span) []string {
 	return slices.Sorted(maps.Keys(lost))
 }
 
-// Traces returns the spans of each trace, of spans that are in the order of [Set.Spans].
+// Traces yields the spans of one trace at a time. all must be in the order of [Set.Spans].
 func Traces(all []Span) iter.Seq[[]Span] {
 	return func(yield func([]Span) bool) {
 		for from, to := 0, 0; from < len(all); from = to {

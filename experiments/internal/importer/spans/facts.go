@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// fact is something that fields or attributes say under several names.
+// fact identifies one property of a span, such as its HTTP method, regardless of what a format or convention calls
+// it.
 type fact uint8
 
 const (
@@ -139,7 +140,8 @@ var conventions = [factCount]string{
 	redisCommand:      "redis.command redis.args",
 }
 
-// attribute gives a fact. Its rank is its place in the conventions, or 0 for a field of the format, which counts first.
+// attribute says which fact an attribute name provides. The lowest rank wins: 0 is a field of the trace format
+// itself, and higher ranks follow the order in conventions.
 type attribute struct {
 	fact fact
 	rank uint8
@@ -155,12 +157,14 @@ var attributeNames = func() map[string]attribute {
 	return all
 }()
 
-// facts is what a span or a resource says.
+// facts holds the properties read from one span or resource, each with the rank of the attribute that provided it.
 type facts struct {
 	text [factCount]string
 	rank [factCount]uint8
 }
 
+// offer records a non-empty attribute value, unless an attribute of equal or better rank has already provided the
+// fact.
 func (f *facts) offer(a attribute, value []byte) {
 	if a.fact != 0 && len(value) > 0 && (f.text[a.fact] == "" || a.rank < f.rank[a.fact]) {
 		f.text[a.fact], f.rank[a.fact] = string(bytes.TrimSpace(value)), a.rank
@@ -171,12 +175,15 @@ func (f *facts) lower(which fact) string { return strings.ToLower(f.text[which])
 
 func (f *facts) isProxy() bool { return f.text[component] == "proxy" }
 
-// process leaves out the host, because on a span such attributes may mean the other side.
+// process returns the process that the facts describe. It does not identify the instance by host name, because on
+// a span that attribute may refer to the peer. The host name of a pod is not used as its machine either.
 func (f *facts) process() Process {
 	p := Process{Service: clip(f.text[service]), Namespace: clip(f.text[namespace]), Workload: clip(f.text[workload]), Instance: clip(f.text[instance])}
 	p.Zone, p.Simulated = clip(f.text[zone]), f.text[seed] != ""
 	p.Environment = environmentName(f.text[environment])
-	if isPod := f.rank[instance] == 1 || f.text[envoyNode] != ""; !isPod && (p.Instance != "" || f.text[processID] != "") {
+	isPod := f.rank[instance] == 1 || f.text[envoyNode] != "" // rank 1 is k8s.pod.name
+	namesProcess := p.Instance != "" || f.text[processID] != ""
+	if !isPod && namesProcess {
 		p.Host = clip(f.text[hostName])
 	}
 	p.Host = cmp.Or(clip(f.text[nodeName]), p.Host)
@@ -188,7 +195,7 @@ func (f *facts) process() Process {
 	return p
 }
 
-// host tells instances apart where nothing better does.
+// host returns the host name with the process ID, if any. It identifies an instance when no better attribute does.
 func (f *facts) host() string {
 	if f.text[hostName] == "" || f.text[processID] == "" {
 		return clip(f.text[hostName])

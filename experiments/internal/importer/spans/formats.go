@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// The keys of all formats are in one table, because they do not conflict. Those with a simple value
-// give a fact. The others have a role.
+// The keys of all formats are in one table, because they do not conflict. A key with a scalar value
+// maps to a fact. A key with a nested value maps to one of these constants, which say what it contains.
 const (
 	holdsMore fact = factCount + iota
 	holdsTraces
@@ -79,13 +79,14 @@ func table[T comparable](lists map[T]string) map[string]T {
 	return byWord
 }
 
-// value reads a span, or anything that may hold spans.
+// value reads any JSON value and collects the spans in it. inSpans says that the value is under a "spans" key,
+// where every element must be a span.
 func (r *reader) value(inSpans bool) {
 	switch r.peek() {
 	case '[':
 		size := 0
 		if r.list(func() { size++; r.value(inSpans) }); size == 0 && r.depth <= 1 {
-			r.signs++ // of a search that found nothing
+			r.traceMarkers++ // an empty list is a valid result of a trace search
 		}
 	case '{':
 		r.object(inSpans)
@@ -96,7 +97,7 @@ func (r *reader) value(inSpans bool) {
 	}
 }
 
-// draft is an object that is being read. Only its end shows whether it is a span.
+// draft accumulates a JSON object. Whether it is a span or a container is known only once all its keys are read.
 type draft struct {
 	facts
 	links      []link
@@ -105,16 +106,18 @@ type draft struct {
 	holdsSpans bool
 }
 
-// object gives the spans within an object their processes at its end, because these may come last.
+// object reads a JSON object, and adds it to the set if it is a span. Nested spans get their processes only at the
+// end, because the resource may follow them in the file.
 func (r *reader) object(inSpans bool) {
 	var d draft
 	first, before := len(r.waiting), r.set.count
-	r.isMisfit = false
+	r.hasWrongType = false
 	r.members('{', '}', func() { r.field(&d, key(&r.scanner, fields)) })
 	// Lines of logs have the ids of a trace and a span too, but no start.
 	isSpan := d.text[traceID] != "" && (d.text[spanID] == "" || d.text[startNanos] != "" || d.text[duration] != "") ||
 		d.text[zipkinID] != "" && d.text[service] != ""
-	if r.err == nil && (inSpans || isSpan && !d.holdsSpans && r.set.count == before) {
+	isBareSpan := isSpan && !d.holdsSpans && r.set.count == before
+	if r.err == nil && (inSpans || isBareSpan) {
 		r.add(&d)
 	}
 	switch {
@@ -126,10 +129,11 @@ func (r *reader) object(inSpans bool) {
 	}
 }
 
+// field reads the value of one object key into d. which is the meaning of that key.
 func (r *reader) field(d *draft, which fact) {
 	switch which {
 	case holdsTraces:
-		r.signs++
+		r.traceMarkers++
 		fallthrough
 	case holdsMore, holdsSpans:
 		d.holdsSpans = d.holdsSpans || which != holdsMore
@@ -159,7 +163,8 @@ func (r *reader) field(d *draft, which fact) {
 	}
 }
 
-// annotation reads a field of one. Only in Zipkin v1 does it have an endpoint.
+// annotation skips one field of a Zipkin annotation. An endpoint field identifies the unsupported v1 format, and
+// sets r.err.
 func (r *reader) annotation() {
 	if key(&r.scanner, annotationParts) && r.peek() == '{' {
 		r.err = errZipkin1
@@ -189,6 +194,8 @@ func (r *reader) resource() resource {
 	return resource{f.process(), f.host(), f.isProxy()}
 }
 
+// link reads an OTLP link or a Jaeger reference. An empty or all-zero span ID refers to nothing, and is not
+// malformed.
 func (r *reader) link() link {
 	var f facts
 	r.facts(&f)
@@ -231,7 +238,7 @@ func (r *reader) attributes(f *facts) {
 	})
 }
 
-// keep reads the value of an attribute, whose key may come after it.
+// keep copies an attribute value to r.text, because its key may come later and the scanner reuses its buffer.
 func (r *reader) keep() {
 	if value := r.scalar(); len(value) > 0 {
 		r.text = append(r.text[:0], value...)
@@ -241,16 +248,18 @@ func (r *reader) keep() {
 func (r *reader) list(member func())    { r.within('[', ']', member) }
 func (r *reader) entries(member func()) { r.within('{', '}', member) }
 
-// within reads what should be a list or an object, or null.
+// within reads a list or object with the given brackets, and calls member for each element. Any other value is
+// skipped, and marks the current span as malformed unless it is null.
 func (r *reader) within(open, shut byte, member func()) {
 	if next := r.peek(); next == open {
 		r.members(open, shut, member)
 	} else {
-		r.isMisfit = r.isMisfit || next != 'n'
+		r.hasWrongType = r.hasWrongType || next != 'n'
 		r.scalar()
 	}
 }
 
+// limit sets r.err if count exceeds most. things names what is counted, for the error message.
 func (r *reader) limit(count, most int, things string) {
 	if count > most {
 		r.err = tooMany(most, things)

@@ -16,7 +16,7 @@ var steps = table(map[Step]string{
 	Send: "send publish create", Receive: "receive poll next-message", Handle: "process deliver", Settle: "settle ack nack commit",
 })
 
-// stores gives the usual name of the systems that have several, or that tracers give as a peer.
+// stores maps the names that tracers use for a database, as db.system or as the peer, to one canonical name.
 var stores = table(map[string]string{
 	"postgresql": "postgresql postgres", "mysql": "mysql", "mariadb": "mariadb", "redis": "redis", "valkey": "valkey",
 	"memcached": "memcached memcache", "mongodb": "mongodb mongo", "cassandra": "cassandra",
@@ -25,6 +25,7 @@ var stores = table(map[string]string{
 
 var brokers = table(map[bool]string{true: "kafka rabbitmq activemq jms pulsar nats"})
 
+// operation returns what the span does, with IDs, statements and credentials removed.
 func (f *facts) operation() Operation {
 	o := Operation{Kind: kinds[strings.TrimPrefix(f.lower(spanKind), "span_kind_")], Proxy: f.isProxy()}
 	o.Method = strings.ToUpper(firstWord(f.text[httpMethod]))
@@ -45,7 +46,8 @@ func (f *facts) operation() Operation {
 	return o
 }
 
-// peer returns the first name of the other side. On a server's span, hosts name the server itself.
+// peer returns the best available name of the remote side, or "". Server spans always give "", because their host
+// attributes name the server itself.
 func (f *facts) peer(kind Kind, urlHost string) string {
 	if kind == Server {
 		return ""
@@ -66,7 +68,7 @@ func (f *facts) peer(kind Kind, urlHost string) string {
 	return ""
 }
 
-// message fills in what a span does at a broker.
+// message sets the broker, topic and step of o if the span is a messaging span.
 func (f *facts) message(o *Operation) {
 	o.Broker = cleanName(f.lower(broker))
 	switch peer := strings.ToLower(o.Peer); {
@@ -77,7 +79,8 @@ func (f *facts) message(o *Operation) {
 		o.Broker = peer
 	}
 	name := cmp.Or(f.text[topic], f.text[kafkaTopic])
-	if o.Broker == "" && name == "" && o.Kind < Producer {
+	isMessaging := o.Broker != "" || name != "" || o.Kind >= Producer
+	if !isMessaging {
 		return
 	}
 	if f.lower(temporary) != "true" && !strings.HasPrefix(name, "amq.gen-") {
@@ -94,13 +97,15 @@ func (f *facts) message(o *Operation) {
 	}
 }
 
-// query fills in what a span does at a store, and its name, which may be a statement.
+// query sets the name of o and, for a database span, its store and verb. The name of a database span is reduced to
+// its verb, because it may contain a whole statement.
 func (f *facts) query(o *Operation) {
 	name, system := f.text[spanName], f.lower(dbSystem)
 	if o.Store = cmp.Or(stores[system], cleanName(system)); (system == "" || system == "sql") && o.Method == "" {
 		o.Store = cmp.Or(stores[strings.ToLower(o.Peer)], o.Store)
 	}
-	if o.Store == "" && f.text[dbStatement] == "" && f.text[dbVerb] == "" && !isStatement(name, o) {
+	hasDatabaseAttributes := o.Store != "" || f.text[dbStatement] != "" || f.text[dbVerb] != ""
+	if !hasDatabaseAttributes && !isStatement(name, o) {
 		o.Name = cleanName(name)
 		return
 	}
@@ -111,30 +116,31 @@ func (f *facts) query(o *Operation) {
 	o.Name, o.Path, o.Route = cmp.Or(o.Verb, o.Store), "", "" // the path at a store holds keys
 }
 
-// verdict is what a status of gRPC says about a call.
-type verdict uint8
+// rpcClass classifies gRPC status codes. Zero means OK or absent.
+type rpcClass uint8
 
 const (
-	refused verdict = iota + 1 // the request was wrong
-	fault
-	late
+	clientError rpcClass = iota + 1 // the request was wrong
+	serverError
+	deadlineExceeded
 	cancelled
 )
 
-var verdicts = table(map[verdict]string{
-	refused:   "3 invalidargument 5 notfound 6 alreadyexists 7 permissiondenied 9 failedprecondition 10 aborted 11 outofrange 16 unauthenticated",
-	fault:     "2 unknown 8 resourceexhausted 12 unimplemented 13 internal 14 unavailable 15 dataloss",
-	late:      "4 deadlineexceeded",
-	cancelled: "1 cancelled canceled",
+var rpcClasses = table(map[rpcClass]string{
+	clientError:      "3 invalidargument 5 notfound 6 alreadyexists 7 permissiondenied 9 failedprecondition 10 aborted 11 outofrange 16 unauthenticated",
+	serverError:      "2 unknown 8 resourceexhausted 12 unimplemented 13 internal 14 unavailable 15 dataloss",
+	deadlineExceeded: "4 deadlineexceeded",
+	cancelled:        "1 cancelled canceled",
 })
 
-// outcome lets the answer decide before the span's own status, because tracers mark a 404 as an error too.
+// outcome reports whether the operation failed, and whether a timeout or cancellation was the cause. The HTTP or
+// gRPC status takes precedence over the span's error flag, because tracers also flag client errors such as 404.
 func (f *facts) outcome(kind Kind) (failed, timedOut bool) {
-	status, rpc := whole(f.text[httpStatus]), verdicts[strings.ReplaceAll(f.lower(rpcStatus), "_", "")]
+	status, rpc := parseCount(f.text[httpStatus]), rpcClasses[strings.ReplaceAll(f.lower(rpcStatus), "_", "")]
 	switch {
-	case rpc == late || rpc == cancelled && kind != Server || status == 408 || status == 504:
+	case rpc == deadlineExceeded, rpc == cancelled && kind != Server, status == 408, status == 504: // Request Timeout, Gateway Timeout
 		return true, true
-	case rpc == fault || status >= 500 || status == 429:
+	case rpc == serverError, status >= 500, status == 429: // a failure, whose cause is examined below
 	case rpc != 0 || status >= 400:
 		return false, false
 	case f.text[statusCode] == "2" || strings.HasSuffix(f.lower(statusCode), "error"):
@@ -144,7 +150,7 @@ func (f *facts) outcome(kind Kind) (failed, timedOut bool) {
 	reason := f.lower(statusText) + " " + f.lower(errorTag) + " " + f.lower(errorType)
 	blames := func(word string) bool { return strings.Contains(reason, word) }
 	return true, slices.ContainsFunc([]string{"deadline", "timeout", "timed out", "timedout", "cancel"}, blames) ||
-		slices.Contains(strings.Split(f.text[envoyFlags], ","), "UT")
+		slices.Contains(strings.Split(f.text[envoyFlags], ","), "UT") // Envoy's flag for an upstream timeout
 }
 
 // sampled returns the probability with which the trace was kept, or 0.
@@ -153,7 +159,7 @@ func (f *facts) sampled() float32 {
 	if p == 0 && f.text[samplerType] == "probabilistic" {
 		p, _ = strconv.ParseFloat(f.text[samplerParam], 64)
 	}
-	if rate := whole(f.text[sampleRate]); p == 0 && rate > 0 {
+	if rate := parseCount(f.text[sampleRate]); p == 0 && rate > 0 {
 		p = 1 / float64(rate)
 	}
 	if p == 0 && f.text[samplerType] == "const" { // it keeps all traces or none
@@ -165,8 +171,9 @@ func (f *facts) sampled() float32 {
 	return 0
 }
 
-// probabilityOf reads a trace state. Its th is the share that was dropped, as the digits of a
-// fraction in hex. The older p is the negative logarithm of the share that was kept.
+// probabilityOf returns the sampling probability in the OpenTelemetry entry of a W3C tracestate, or 0. The field
+// th is the dropped share, as up to 14 hexadecimal digits of a fraction. The older field p gives the probability
+// 2^-p.
 func probabilityOf(state string) (p float64) {
 	for member := range strings.SplitSeq(state, ",") {
 		fields, ours := strings.CutPrefix(strings.TrimSpace(member), "ot=")

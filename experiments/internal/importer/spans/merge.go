@@ -8,7 +8,8 @@ import (
 // candidatesMax bounds the search for the other parts of a span, in case a tracer gives all spans one ID.
 const candidatesMax = 8
 
-// merge joins the copies and parts of each span in an ordered slice, in place.
+// merge combines duplicates, and the parts of spans that were reported in pieces, in place. all must be sorted by
+// compare.
 func (s *Set) merge(all []Span) []Span {
 	kept := all[:0]
 	for len(all) > 0 {
@@ -16,7 +17,7 @@ func (s *Set) merge(all []Span) []Span {
 		for size < len(all) && sameID(&all[0], &all[size]) {
 			size++
 		}
-		share(all[:size])
+		markShared(all[:size])
 		for _, part := range all[:size] {
 			near := kept[max(first, len(kept)-candidatesMax):]
 			if i := slices.IndexFunc(near, part.belongsTo); i >= 0 {
@@ -31,9 +32,9 @@ func (s *Set) merge(all []Span) []Span {
 	return kept
 }
 
-// share marks the servers that have the ID of a client, because not every tracer does. It also
-// puts the parts without a kind last, where they find the span that they belong to.
-func share(same []Span) {
+// markShared takes spans with one ID, and marks the server spans as Shared if there is also a client span, because
+// not every tracer does. It moves parts without a kind to the end, so that merge sees their span first.
+func markShared(same []Span) {
 	hasClient := slices.ContainsFunc(same, func(s Span) bool { return s.Operation.Kind == Client })
 	for i := range same {
 		same[i].Shared = same[i].Shared || hasClient && same[i].Operation.Kind == Server
@@ -55,7 +56,7 @@ func (part Span) belongsTo(whole Span) bool {
 // agree tells whether two values are equal, or one is missing.
 func agree[T comparable](a, b T) bool { return cmp.Or(a, b) == cmp.Or(b, a) }
 
-// join fills what a span lacks from a part.
+// join fills the missing fields of whole from another part of the same span.
 func (s *Set) join(whole *Span, part Span) {
 	whole.Parent, whole.Sampled = cmp.Or(whole.Parent, part.Parent), cmp.Or(whole.Sampled, part.Sampled)
 	if agree(part.Start, whole.Start) {
@@ -67,7 +68,7 @@ func (s *Set) join(whole *Span, part Span) {
 	if whole.Links == nil {
 		whole.Links = part.Links
 	}
-	whole.Process = s.processes.one(whole.Process.or(*part.Process))
+	whole.Process = s.processes.intern(whole.Process.or(*part.Process))
 	w, p := whole.Operation, part.Operation
 	o := Operation{
 		Kind: cmp.Or(w.Kind, p.Kind), Name: cmp.Or(w.Name, p.Name), Method: cmp.Or(w.Method, p.Method),
@@ -78,5 +79,5 @@ func (s *Set) join(whole *Span, part Span) {
 	if o.Store != "" { // the part with the name may not have known that it names a statement
 		o.Name = cmp.Or(o.Verb, o.Store)
 	}
-	whole.Operation = s.operations.one(o)
+	whole.Operation = s.operations.intern(o)
 }

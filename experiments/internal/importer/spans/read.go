@@ -10,26 +10,31 @@ import (
 
 const byteOrderMark = "\uFEFF"
 
-// openings are the beginnings of the lines of each format.
+// openings lists how a line begins in each JSON Lines format. The scanner uses them to detect a truncated line.
 var openings = []string{`{"resource`, `{"batches"`, `{"data"`, `{"result"`, `{"traceId"`, `[{"traceId"`}
 
 // reader walks through one file.
 type reader struct {
 	scanner
 	tally
-	set      *Set
-	isMisfit bool          // a part of the current span has the wrong type
-	text     []byte        // of the current attribute
-	sketches pool[sketch]  // of the spans that wait for their process
-	waiting  []waitingSpan // in the order of the file
+	set          *Set
+	hasWrongType bool              // a part of the current span has the wrong type
+	text         []byte            // of the current attribute
+	hints        pool[processHint] // of the spans that wait for their process
+	waiting      []waitingSpan     // in the order of the file
 
-	damage  error    // of the first damaged line
-	damaged int      // lines
-	skipped []string // the first of their numbers
+	damage  error    // the error of the first malformed line
+	damaged int      // the number of malformed lines
+	skipped []string // their first few line numbers
 }
 
 // tally counts what a file holds besides usable spans.
-type tally struct{ signs, unusable, signals, others int }
+type tally struct {
+	traceMarkers int // signs of a trace format, which distinguish an empty export from unrelated JSON
+	unusable     int // malformed spans
+	signals      int // groups of logs, metrics or profiles
+	others       int // documents with none of these
+}
 
 // Read adds the spans of a file, which holds one or more documents of JSON in UTF-8.
 // A damaged line among others is left out, and named in the notes. After an error, no span was added.
@@ -48,11 +53,11 @@ func (s *Set) Read(name string, in io.Reader) error {
 	if r.damaged == 1 {
 		notes = append(notes, fmt.Sprintf("%v; the line was left out", r.damage))
 	} else {
-		notes = tell(notes, r.damaged, "left out %s: "+strings.Join(r.skipped, ", "), "damaged line")
+		notes = noteCount(notes, r.damaged, "left out %s: "+strings.Join(r.skipped, ", "), "damaged line")
 	}
-	notes = tell(notes, r.unusable, "left out %s without usable ids or with fields of the wrong type", "span")
-	notes = tell(notes, r.signals, "left out %s of logs, metrics or profiles", "group")
-	notes = tell(notes, r.others, "left out %s without spans", "JSON value")
+	notes = noteCount(notes, r.unusable, "left out %s without usable ids or with fields of the wrong type", "span")
+	notes = noteCount(notes, r.signals, "left out %s of logs, metrics or profiles", "group")
+	notes = noteCount(notes, r.others, "left out %s without spans", "JSON value")
 	if len(notes) == 0 && s.count == before {
 		notes = append(notes, "holds no spans")
 	}
@@ -62,10 +67,13 @@ func (s *Set) Read(name string, in io.Reader) error {
 	return nil
 }
 
+// file reads all JSON documents of the input, and skips malformed lines. It returns an error if reading fails, a
+// limit is exceeded, a multi-line document is malformed, or the input has no usable spans and is not an empty
+// export.
 func (r *reader) file() error {
 	before := r.set.count
-	for r.peek(); r.need(1); r.peek() {
-		if r.sees(byteOrderMark) { // of one of several files that were joined
+	for r.peek(); r.ensure(1); r.peek() {
+		if r.hasPrefix(byteOrderMark) { // of one of several files that were joined
 			r.at += len(byteOrderMark)
 			continue
 		}
@@ -77,8 +85,10 @@ func (r *reader) file() error {
 			r.err = r.inErr
 		}
 		err := fmt.Errorf("line %d: %w", r.line, r.err)
-		// To leave out a document of many lines could hide most of the file.
-		if _, isDamage := r.err.(damage); !isDamage || r.line > first && (r.opening == "" || r.set.count == before) {
+		// Skipping a document of many lines could hide most of the file.
+		_, isSyntaxError := r.err.(syntaxError)
+		isMultiline := r.line > first && (r.opening == "" || r.set.count == before)
+		if !isSyntaxError || isMultiline {
 			return err
 		}
 		r.resume()
@@ -98,20 +108,21 @@ func (r *reader) file() error {
 		return r.damage
 	case r.unusable > 0:
 		return errors.New("no span has a usable trace id and span id, and fields of the right types")
-	case r.signs == 0 && r.signals > 0:
+	case r.traceMarkers == 0 && r.signals > 0:
 		return fmt.Errorf("%w: it holds only logs, metrics or profiles", ErrNoTraces)
-	case r.signs == 0:
+	case r.traceMarkers == 0:
 		return ErrNoTraces
 	}
 	return nil
 }
 
-// document reads one document, and takes back its spans if it is damaged.
+// document reads one top-level JSON value. After an error, it rolls back the spans and counts that the value
+// added.
 func (r *reader) document() {
 	count, before := r.set.count, r.tally
 	r.opening = ""
 	for _, opening := range openings {
-		if r.sees(opening) {
+		if r.hasPrefix(opening) {
 			r.opening = opening
 		}
 	}

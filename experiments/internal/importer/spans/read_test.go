@@ -238,7 +238,7 @@ func FuzzRead(f *testing.F) {
 		_, _ = one.Read("a", strings.NewReader(a)), one.Read("b", strings.NewReader(b))
 		_, _ = other.Read("b", strings.NewReader(b)), other.Read("a", iotest.HalfReader(strings.NewReader(a)))
 		all, notes := one.Spans()
-		if err := new(Set).Read("a", strings.NewReader(a)); json.Valid([]byte(a)) && errors.As(err, new(damage)) && !strings.Contains(a, "\n{") && !strings.Contains(a, "\n[") {
+		if err := new(Set).Read("a", strings.NewReader(a)); json.Valid([]byte(a)) && errors.As(err, new(syntaxError)) && !strings.Contains(a, "\n{") && !strings.Contains(a, "\n[") {
 			t.Fatalf("valid JSON got %v", err)
 		}
 		if again, same := other.Spans(); !reflect.DeepEqual(all, again) || !slices.Equal(notes, same) {

@@ -9,13 +9,13 @@ import (
 	"slices"
 )
 
-// damage is an error in the syntax. It does not quote the input, which may hold secrets.
-type damage struct{ error }
+// syntaxError reports malformed JSON. It does not quote the input, which may contain secrets.
+type syntaxError struct{ error }
 
-var errCut = damage{errors.New("the JSON is cut off")}
+var errTruncated = syntaxError{errors.New("the JSON is cut off")}
 
-// unbounded are the numbers that Python writes, although JSON does not have them.
-var unbounded = map[string]bool{"NaN": true, "Infinity": true, "-Infinity": true}
+// nonFinite holds the number literals that Python writes although they are not valid JSON.
+var nonFinite = map[string]bool{"NaN": true, "Infinity": true, "-Infinity": true}
 
 // scanner reads JSON in one pass. A json.Decoder scans each span twice, and with it reading took
 // more than twice the time of plain decoding. After an error, all methods return at once.
@@ -23,18 +23,19 @@ type scanner struct {
 	in      io.Reader
 	inErr   error // why no more input comes
 	buffer  []byte
-	at      int   // in the buffer
-	before  int64 // bytes before the buffer
-	breaks  int   // line ends so far
-	begin   int64 // of the current line
-	line    int   // of the last byte that was taken, from 1
-	depth   int
-	opening string // how the document begins, if all lines in its format begin so
+	at      int    // the read position in buffer
+	before  int64  // bytes before the buffer
+	breaks  int    // line ends so far
+	begin   int64  // the input offset at which the current line starts
+	line    int    // of the last byte that was taken, from 1
+	depth   int    // the number of open lists and objects
+	opening string // the element of openings with which the document starts, or ""
 	err     error
 }
 
-// need tells whether a number of bytes are at hand. It may move those that are.
-func (s *scanner) need(size int) bool {
+// ensure reads until size unread bytes are buffered, and reports whether they are. It may move the buffered bytes,
+// which invalidates slices of the buffer.
+func (s *scanner) ensure(size int) bool {
 	for len(s.buffer)-s.at < size && s.inErr == nil {
 		rest := s.buffer[:copy(s.buffer, s.buffer[s.at:])]
 		s.buffer, s.before, s.at = slices.Grow(rest, 16<<10), s.before+int64(s.at), 0
@@ -48,8 +49,9 @@ func (s *scanner) need(size int) bool {
 	return len(s.buffer)-s.at >= size
 }
 
-func (s *scanner) sees(text string) bool {
-	return s.need(len(text)) && string(s.buffer[s.at:s.at+len(text)]) == text
+// hasPrefix reports whether the unread input starts with text.
+func (s *scanner) hasPrefix(text string) bool {
+	return s.ensure(len(text)) && string(s.buffer[s.at:s.at+len(text)]) == text
 }
 
 func (s *scanner) column() int64 { return s.before + int64(s.at) - s.begin + 1 }
@@ -59,15 +61,16 @@ func (s *scanner) peek() byte {
 	if s.at < len(s.buffer) && s.buffer[s.at] > ' ' && s.err == nil {
 		return s.buffer[s.at]
 	}
-	for s.err == nil && (s.at < len(s.buffer) || s.need(1)) {
+	for s.err == nil && (s.at < len(s.buffer) || s.ensure(1)) {
 		switch c := s.buffer[s.at]; c {
 		case ' ', '\t', '\r':
 			s.at++
 		case '\n':
 			s.at, s.breaks, s.begin = s.at+1, s.breaks+1, s.before+int64(s.at)+1
 			// A line that was cut off where a value is due must not take the next line for that value.
-			if s.depth > 0 && s.opening != "" && s.sees(s.opening) && !s.sees(`{"resource"`) {
-				s.err = errCut
+			startsNextDocument := s.depth > 0 && s.opening != "" && s.hasPrefix(s.opening) && !s.hasPrefix(`{"resource"`)
+			if startsNextDocument {
+				s.err = errTruncated
 			}
 		default:
 			return c
@@ -91,22 +94,23 @@ func (s *scanner) expect(c byte) {
 	}
 }
 
-// fail blames the next byte. If that may begin a document, the line before it was cut off.
+// fail records a syntax error at the read position, unless there already is an error. At the end of a line or of
+// the input, or at the start of a new document, it reports truncated JSON.
 func (s *scanner) fail() {
 	switch {
 	case s.err != nil:
-	case !s.need(1), s.sees("\n"), s.sees("\r"), s.depth > 0 && s.atDocument():
-		s.err = errCut
+	case !s.ensure(1), s.hasPrefix("\n"), s.hasPrefix("\r"), s.depth > 0 && s.atDocument():
+		s.err = errTruncated
 	default:
-		s.line, s.err = s.breaks+1, damage{fmt.Errorf("the JSON is damaged at byte %d of the line", s.column())}
+		s.line, s.err = s.breaks+1, syntaxError{fmt.Errorf("the JSON is damaged at byte %d of the line", s.column())}
 	}
 }
 
-func (s *scanner) atDocument() bool { return s.column() == 1 && (s.sees("{") || s.sees("[")) }
+func (s *scanner) atDocument() bool { return s.column() == 1 && (s.hasPrefix("{") || s.hasPrefix("[")) }
 
 // resume drops all input up to a line that may begin a document.
 func (s *scanner) resume() {
-	for s.err, s.depth = nil, 0; (s.peek() != 0 || s.need(1)) && !s.atDocument(); {
+	for s.err, s.depth = nil, 0; (s.peek() != 0 || s.ensure(1)) && !s.atDocument(); {
 		size := bytes.IndexByte(s.buffer[s.at:], '\n')
 		if size < 0 {
 			size = len(s.buffer) - s.at
@@ -130,7 +134,7 @@ func (s *scanner) members(open, shut byte, member func()) {
 	s.depth--
 }
 
-// key reads a key, and returns what it stands for in a table.
+// key reads an object key and its colon, and returns the key's entry in meanings, or the zero value.
 func key[T comparable](s *scanner, meanings map[string]T) T {
 	if s.peek() != '"' {
 		s.fail()
@@ -140,8 +144,8 @@ func key[T comparable](s *scanner, meanings map[string]T) T {
 	return meaning
 }
 
-// scalar reads any value. It returns the text of a string, a number or a boolean, because exporters
-// disagree on which to write. The text is good until the next read.
+// scalar consumes any JSON value. It returns strings, numbers and booleans alike as text, because exporters
+// disagree on the types, and nil for anything else. The text is valid until the next read.
 func (s *scanner) scalar() []byte {
 	switch s.peek() {
 	case '"':
@@ -156,9 +160,10 @@ func (s *scanner) scalar() []byte {
 	return nil
 }
 
+// quoted reads a JSON string and returns its contents. A string without escapes is returned without copying.
 func (s *scanner) quoted() []byte {
 	size, hasEscapes := 1, false
-	for s.line = s.breaks + 1; s.need(size + 1); {
+	for s.line = s.breaks + 1; s.ensure(size + 1); {
 		rest := s.buffer[s.at:]
 		for size < len(rest) && rest[size] != '"' && rest[size] != '\\' && rest[size] >= ' ' {
 			size++
@@ -167,7 +172,7 @@ func (s *scanner) quoted() []byte {
 			continue
 		}
 		if rest[size] == '\\' {
-			if size, hasEscapes = size+1, true; s.need(size+1) && s.buffer[s.at+size] >= ' ' {
+			if size, hasEscapes = size+1, true; s.ensure(size+1) && s.buffer[s.at+size] >= ' ' {
 				size++
 			}
 			continue
@@ -191,9 +196,10 @@ func (s *scanner) quoted() []byte {
 	return nil
 }
 
+// literal reads a number, a boolean or null, and returns its text, or nil for null.
 func (s *scanner) literal() []byte {
 	size, isWhole := 0, true
-	for ; s.err == nil && (s.at+size < len(s.buffer) || s.need(size+1)); size++ {
+	for ; s.err == nil && (s.at+size < len(s.buffer) || s.ensure(size+1)); size++ {
 		if c := s.buffer[s.at+size]; c <= ' ' || c == ',' || c == '}' || c == ']' || c == '{' || c == '[' || c == '"' {
 			break
 		} else if c < '0' || c > '9' {
@@ -201,7 +207,7 @@ func (s *scanner) literal() []byte {
 		}
 	}
 	text := s.buffer[s.at : s.at+size]
-	if size == 0 || !isWhole && !json.Valid(text) && !unbounded[string(text)] {
+	if size == 0 || !isWhole && !json.Valid(text) && !nonFinite[string(text)] {
 		s.fail()
 		return nil
 	}

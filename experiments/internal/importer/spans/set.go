@@ -42,16 +42,17 @@ type Set struct {
 	links      int
 	processes  pool[Process]
 	operations pool[Operation]
-	shortened  int // how often the operations were too many
+	shortened  int // the current step of Operation.shorten
 	notes      []string
-	repeated   int
+	repeated   int    // how many duplicates and parts were merged
 	all        []Span // what Spans returned, until the next Read
 }
 
-// pool makes equal values one pointer.
+// pool interns values, so that equal values share one pointer.
 type pool[T comparable] map[T]*T
 
-func (p *pool[T]) one(value T) *T {
+// intern returns the shared pointer for value.
+func (p *pool[T]) intern(value T) *T {
 	if known := (*p)[value]; known != nil {
 		return known
 	}
@@ -73,10 +74,11 @@ func (s *Set) add(span Span) {
 	s.links += len(span.Links)
 }
 
-func (s *Set) operation(o Operation) *Operation { return s.operations.one(o.shorten(s.shortened)) }
+func (s *Set) operation(o Operation) *Operation { return s.operations.intern(o.shorten(s.shortened)) }
 
-// check keeps the set within its limits. It shortens all operations alike, because to keep the first
-// ones whole would make the result depend on the order of the spans.
+// check returns an error if the set exceeds a limit. If there are too many distinct operations, it first shortens
+// their names. It shortens all of them, because sparing the earlier ones would make the result depend on span
+// order.
 func (s *Set) check() error {
 	for len(s.operations) > OperationsMax && s.shortened < stepsMax {
 		old, shorter := s.operations, map[*Operation]*Operation{}
@@ -122,17 +124,17 @@ func (s *Set) Spans() (all []Span, notes []string) {
 			clashes++
 		}
 	}
-	notes = tell(notes, s.repeated, "merged %s with another copy or part of the same span", "span")
-	notes = tell(notes, timeless, "found %s without usable times", "span")
-	notes = tell(notes, clashes, "found %s with the id of a different span of the same trace", "span")
+	notes = noteCount(notes, s.repeated, "merged %s with another copy or part of the same span", "span")
+	notes = noteCount(notes, timeless, "found %s without usable times", "span")
+	notes = noteCount(notes, clashes, "found %s with the id of a different span of the same trace", "span")
 	if s.shortened > 0 {
 		notes = append(notes, fmt.Sprintf("shortened names and paths, because more than %d were different", OperationsMax))
 	}
 	return s.all, notes
 }
 
-// tell adds a note about a number of things, unless there are none.
-func tell(notes []string, number int, format, thing string) []string {
+// noteCount appends a note unless number is 0. The %s in format becomes a count such as "3 spans".
+func noteCount(notes []string, number int, format, thing string) []string {
 	if number == 0 {
 		return notes
 	}
@@ -154,16 +156,22 @@ func (s *Set) gather() {
 	s.count, s.links = 0, 0
 }
 
+// releaseAbove is the number of spans above which a forced garbage collection is worth its time. It is a
+// heuristic.
+const releaseAbove = 200_000
+
 // release returns unused memory to the system. The spans exist twice while they are gathered,
 // and the collector would otherwise let the heap grow to twice that.
 func (s *Set) release() {
-	if s.count > 200_000 {
+	if s.count > releaseAbove {
 		debug.FreeOSMemory()
 	}
 }
 
 func sameID(a, b *Span) bool { return a.ID == b.ID && a.Trace == b.Trace }
 
+// compare orders spans by trace and ID, and then by every other field, so that the input order cannot affect the
+// result.
 func compare(a, b Span) int {
 	if c := compareRefs(Ref{a.Trace, a.ID}, Ref{b.Trace, b.ID}); c != 0 {
 		return c

@@ -13,11 +13,11 @@ type Span struct {
 	Links      []Ref   // OTLP's links, and Jaeger's references besides the parent
 	Sampled    float32 // the probability with which the trace was kept; 0 if the span does not say
 	Batch      uint16  // messaging.batch.message_count
-	// Failed tells that the operation failed. An answer 4xx to a wrong request is no failure, on either side.
+	// Failed tells that the operation failed. A 4xx response to an invalid request is not a failure, on either side.
 	Failed bool
-	// Declined tells that the answer is a 4xx that is no failure.
+	// Declined tells that the response has a 4xx status that does not count as a failure.
 	Declined bool
-	// TimedOut tells that the span failed, and blames a deadline or a cancellation.
+	// TimedOut tells that the span failed because of a deadline or a cancellation.
 	TimedOut bool
 	// Shared tells that this server span has the ID of its client span, as in Zipkin.
 	Shared bool
@@ -31,7 +31,7 @@ type Ref struct {
 	ID    uint64
 }
 
-// Process is where spans were made. Equal ones are one pointer.
+// Process is where spans were made. Equal values share a pointer.
 type Process struct {
 	Service   string // as the file names it; "unknown" if it does not
 	Namespace string // k8s.namespace.name, or else service.namespace
@@ -62,7 +62,7 @@ const (
 	Consumer
 )
 
-// Operation is what a span does, whichever conventions its attributes follow. Equal ones are one pointer.
+// Operation is what a span does, whichever conventions its attributes follow. Equal values share a pointer.
 // No field holds a query string, a statement, a key or credentials, and identifiers in names and paths are "{id}".
 type Operation struct {
 	Kind   Kind
@@ -70,7 +70,7 @@ type Operation struct {
 	Method string // of HTTP, in upper case
 	Route  string // http.route, or the method of an RPC without its service
 	Path   string // of the URL
-	Peer   string // the service or host that a client calls, without a port; "" for an address in numbers
+	Peer   string // the service or host that a client calls, without a port; "" for an IP address
 	Proxy  bool   // a sidecar or gateway made the span
 
 	Store string // the database system in lower case, such as postgresql

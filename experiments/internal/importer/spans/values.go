@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// whole returns a number that is not negative, or 0. It is exact unless a tool has rewritten the
-// number with a fraction or an exponent.
-func whole(text string) int64 {
+// parseCount parses a non-negative integer, and returns 0 for invalid input. It also accepts a fraction or an
+// exponent, as some tools write, at the precision of a float64.
+func parseCount(text string) int64 {
 	if text == "" {
 		return 0
 	}
@@ -25,17 +25,25 @@ func whole(text string) int64 {
 	return 0
 }
 
+// simulatedTimeMax separates simulated timestamps from Unix timestamps. It is about 12 days in nanoseconds.
+const simulatedTimeMax = 1e15
+
+// nanoseconds parses OTLP's start and end timestamps. It returns zeros if they are unusable.
 func nanoseconds(from, to string) (start, end int64) {
 	// A simulated clock may begin at 0. With a real clock, 0 means that the start is missing.
-	if start, end = whole(from), whole(to); start == 0 && end > 1e15 || end < start {
+	start, end = parseCount(from), parseCount(to)
+	lacksStart := start == 0 && end > simulatedTimeMax
+	if lacksStart || end < start {
 		return 0, 0
 	}
 	return start, end
 }
 
+// microseconds converts the start and duration of a Jaeger or Zipkin span to timestamps in nanoseconds. It returns
+// zeros if they are unusable.
 func microseconds(from, lasting string) (start, end int64) {
-	const most = math.MaxInt64 / 2000
-	start, length := whole(from), whole(lasting)
+	const most = math.MaxInt64 / 2000 // so that the sum of two values cannot overflow in nanoseconds
+	start, length := parseCount(from), parseCount(lasting)
 	if start == 0 || start > most || length > most {
 		return 0, 0
 	}
