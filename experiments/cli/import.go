@@ -33,18 +33,20 @@ func (a *app) importCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "import FILE|DIR|-...",
 		Short: "Create a scenario from traces, Kubernetes or Compose files",
-		Long: `Make a scenario of traces (OTLP JSON, Tempo, Jaeger, Zipkin), and of Kubernetes
-and Istio manifests or Compose files. Each format is known by its content,
-gzipped or not. The scenario is run and held against the traces, and what the
-files cannot tell is listed. Without -o, the scenario is printed, and that
-report goes to standard error.
+		Long: `Create a scenario from traces (OTLP JSON, Tempo, Jaeger, Zipkin), and from
+Kubernetes and Istio manifests or Compose files. Formats are detected from the
+content, and files may be gzipped. The command then simulates the scenario,
+compares it with the traces, and reports what it had to guess. Without -o, the
+scenario goes to standard output and the report to standard error.
 
-In a directory, import finds what describes the system. Of several alternatives
-it takes one, production if it can, and prints the commands for the others. It
-runs neither helm nor kustomize, but prints their commands too.
+Given a directory, import searches it for deployment files. If it finds several
+alternatives, it picks one, preferring production, and prints the commands that
+import the others. It does not run helm or kustomize, but prints the commands
+for you to run.
 
-Named Compose files merge in their order, as with docker compose -f. Only they
-and their .env are read. If they refer to other files, name the directory too.`,
+Compose files on the command line are merged in order, as with docker compose -f.
+Only those files and their .env are read. If they refer to other files, pass the
+directory too.`,
 		Example: `  nines import . -o shop.yaml
   nines import traces.jsonl.gz -o shop.yaml
   nines import compose.yaml compose.prod.yaml . --profile workers
@@ -60,10 +62,10 @@ and their .env are read. If they refer to other files, name the directory too.`,
 	}
 	flags := command.Flags()
 	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
-	flags.Var(textFlag(&m.with, "FILE", "", "the name of a file"), "with", "lay the corrections in this file over the scenario")
-	flags.Var(namesFlag(&m.profiles), "profile", "start this profile of Compose too (repeatable)")
-	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "take the traces, files and namespaces of this environment, not production")
-	flags.BoolVar(&m.force, "force", false, "replace the file of -o if it exists")
+	flags.Var(textFlag(&m.with, "FILE", "", "the name of a file"), "with", "apply the corrections in this file to the imported scenario")
+	flags.Var(namesFlag(&m.profiles), "profile", "also import the services of this Compose profile (repeatable)")
+	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "import this environment instead of production")
+	flags.BoolVar(&m.force, "force", false, "overwrite the output file if it exists")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no progress and no report on standard error, only warnings")
 	return command
@@ -147,7 +149,7 @@ func (m *importing) checkOutput(inputs []string) error {
 		}
 	}
 	if there.Mode().Type()&^fs.ModeSymlink == 0 && !m.force {
-		return misused("%s exists, and stays as it is: add --force to replace it\nchanges that are to survive an import belong in a file for --with", name)
+		return misused("%s already exists: add --force to replace it\nto keep your edits across imports, put them in a separate file and pass it with --with", name)
 	}
 	return nil
 }

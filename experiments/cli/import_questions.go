@@ -55,7 +55,7 @@ func (m *importing) questionsLine(answer *present.Imported) string {
 	case !answer.QuestionsKept:
 		return name
 	case m.with == "":
-		return name + " (kept; its answers count only with --with)"
+		return name + " (kept; pass it with --with to apply its answers)"
 	}
 	return name + " (kept)"
 }

@@ -25,7 +25,7 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 		})
 		if isServiceFallback {
 			if !c.Query.IsZero() {
-				d.note("The fallback of %s to %s takes no time here, but %s in the traces.", e.System.Name, c.To.System.Name, callgraph.Duration(c.Query.Mean()))
+				d.note("The fallback from %q to %q has no query time in the scenario, but takes %s in the traces.", e.System.Name, c.To.System.Name, callgraph.Duration(c.Query.Mean()))
 			}
 			continue
 		}
@@ -49,7 +49,7 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 		if hasSimpleFallback(e, c) {
 			k.setText("fallback", c.Fallbacks[0].System.Name)
 		} else if c.Fallbacks != nil {
-			d.note("%s calls %s when %s has failed. No fallback can say that, so the failure counts here.", e.System.Name, c.Fallbacks[0].System.Name, to.Name)
+			d.note("Service %q calls %q when %q fails. The `fallback` key cannot express this case, so the request fails in the scenario.", e.System.Name, c.Fallbacks[0].System.Name, to.Name)
 		}
 		calls.set(name, k.node())
 	}
@@ -139,7 +139,7 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 			retry.setText("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), backoffMax), 0.2)))
 		}
 		guessed := retry.node()
-		d.comments[guessed] = comment{"the most that were seen", true}
+		d.comments[guessed] = comment{"the most retries in any trace", true}
 		k.set("retry", guessed)
 	}
 }

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"crypto/sha256"
+	"fmt"
 	"slices"
 
 	"nines/experiments/internal/importer/callgraph"
@@ -25,7 +26,7 @@ func (m *model) addOutsideStores() {
 		for _, store := range caller.Outside {
 			id := identity{store.Host, store.Product}
 			if known[id] == nil && len(m.Systems) >= callgraph.SystemsMax {
-				caller.Miss(workload.MissingCall{Name: store.Setting, Why: "the scenario has no room for the store in " + store.Setting})
+				caller.Miss(workload.MissingCall{Name: store.Setting, Why: "the import reached its limit on systems before adding the store in " + store.Setting})
 				continue
 			}
 			if known[id] == nil {
@@ -35,7 +36,7 @@ func (m *model) addOutsideStores() {
 				}
 				added := m.add(w)
 				w.Name = added.Name
-				known[id], m.systems[w.Name], m.outside[added] = w, added, store.Setting+" of "+s.Name
+				known[id], m.systems[w.Name], m.outside[added] = w, added, fmt.Sprintf("%s of %q", store.Setting, s.Name)
 			}
 			caller.Call(known[id])
 		}
@@ -53,20 +54,25 @@ func (m *model) connect() {
 			case s.Kind != callgraph.Service:
 			case !m.untraced[s] && !s.Untraced:
 				if !slices.ContainsFunc(callees(s), func(c *callgraph.System) bool { return m.workloads[c] == m.workloads[to] }) {
-					unseen = append(unseen, s.Name+" to "+to.Name)
+					unseen = append(unseen, describeCall(s, to))
 				}
 			case s.Untraced: // the time that its callers saw includes its calls
-				unseen = append(unseen, s.Name+" to "+to.Name)
+				unseen = append(unseen, describeCall(s, to))
 			case leadsTo(to, s, safe):
-				m.circular = append(m.circular, s.Name+" to "+to.Name)
+				m.circular = append(m.circular, describeCall(s, to))
 			default:
 				addCall(s, to, callgraph.Policy{})
 			}
 		}
 	}
 	if unseen != nil {
-		m.note("The manifests suggest calls that no trace shows, and these are left out: %s.", words.List(unseen, "and"))
+		m.note("Excluded calls that the manifests suggest but no trace shows: %s.", words.List(unseen, "and"))
 	}
+}
+
+// describeCall names a call in a note.
+func describeCall(from, to *callgraph.System) string {
+	return fmt.Sprintf("%q to %q", from.Name, to.Name)
 }
 
 // addCall adds one unconditional call between the first endpoints of two systems.

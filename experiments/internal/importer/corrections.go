@@ -2,6 +2,7 @@ package importer
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -52,12 +53,12 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	var added []string
 	for _, a := range additions(tree, corrected, nil) {
 		if added = append(added, a.path); a.meant != "" {
-			added[len(added)-1] += " (did you mean " + a.meant + "?)"
+			added[len(added)-1] += fmt.Sprintf(" (did you mean %q?)", a.meant)
 			d.nearMisses = append(d.nearMisses, a)
 		}
 	}
 	if added != nil {
-		d.note("The corrections add what the sources do not have: %s.", words.List(added, "and"))
+		d.note("The corrections add entries that are not in the imported files: %s.", words.List(added, "and"))
 	}
 	return corrected, r.Err()
 }
@@ -112,7 +113,7 @@ func (d *draft) locateErrors(tree *document.Node, o Options, inText error) error
 	var r document.Reader
 	for _, typo := range d.nearMisses {
 		if typo.key.Pos.Line > 0 {
-			r.Errorf(typo.key, "the sources have no %s; did you mean %q?", typo.path, typo.meant)
+			r.Errorf(typo.key, "the imported files have no %s; did you mean %q?", typo.path, typo.meant)
 		}
 	}
 	_, err := decode.Tree(o.Name, tree, o.Registry)

@@ -129,11 +129,11 @@ func (d *draft) inRequestOrder() (order []*callgraph.System) {
 func (d *draft) links() *document.Node {
 	var links mapBuilder
 	if d.Link.IsZero() {
-		links.set("default", d.guess(callgraph.Duration(callgraph.LinkGuessed), "no call has both its spans"))
+		links.set("default", d.guess(callgraph.Duration(callgraph.LinkGuessed), "no call has both a client and a server span"))
 	} else {
 		links.setText("default", d.Link.String())
 	}
-	links.set("internet", d.explained("0s", "traces do not include the way from the users"))
+	links.set("internet", d.explained("0s", "traces exclude the users' network latency"))
 	return links.node()
 }
 
@@ -183,17 +183,17 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	load.setText("calls", s.Name)
 	isGuessedEntry := traced == 0 && !d.isExposed(s) && !d.isPublished(s)
 	if isGuessedEntry {
-		load.set("calls", d.guess(s.Name, "no source shows where requests come in"))
+		load.set("calls", d.guess(s.Name, "the input shows no entry point"))
 	}
 	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {
 	case entries[0].Rate == 0 && name != "users": // its share of all traffic is a guess, which nines year must know
-		load.set("open", d.capacityGuess(open, "no source tells the load"))
+		load.set("open", d.capacityGuess(open, "the input has no request rate"))
 	case entries[0].Rate == 0:
-		load.set("open", d.guess(open, "no source tells the load"))
+		load.set("open", d.guess(open, "the input has no request rate"))
 	case traced < tracesMin && slices.ContainsFunc(entries, isUnscaled):
-		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")+", and without regard to sampling"))
+		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")+", and not corrected for sampling"))
 	case slices.ContainsFunc(entries, isUnscaled):
-		load.set("open", d.guess(open, "the spans state no sampling; if 10% were sampled, it is ten times this"))
+		load.set("open", d.guess(open, "the sampling rate is unknown; at 10% sampling, multiply this by 10"))
 	case traced < tracesMin:
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")))
 	default:
@@ -206,11 +206,11 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 			load.setText("reads", "0%")
 		}
 	}
-	load.set("deadline", d.guess(strconv.FormatFloat(roundUp(max(1, 2*slowest)), 'f', -1, 64)+"s", "no source tells how long users wait"))
+	load.set("deadline", d.guess(strconv.FormatFloat(roundUp(max(1, 2*slowest)), 'f', -1, 64)+"s", "the input has no client timeout"))
 	if slices.ContainsFunc(d.Systems, func(to *callgraph.System) bool {
 		return to.Kind != callgraph.Service && leadsTo(s, to, map[*callgraph.System]bool{})
 	}) {
-		load.set("keys", d.guess("uniform(1000)", "no source tells the keys"))
+		load.set("keys", d.guess("uniform(1000)", "the input has no key distribution"))
 	}
 	if w := d.workloads[s]; w != nil {
 		for _, e := range w.Gateway {

@@ -62,8 +62,8 @@ func (s *selection) chooseNamespaces(wanted, traced string, c correctionList) {
 	}
 	if name := s.neededByCorrections(choice, c); name != "" && wanted == "" {
 		both := slices.Concat(choice.Taken, choice.Left)
-		s.reportChoice("The manifests have the environments %s. All are taken, because the corrections name %s. "+howToChoose,
-			words.Some(both, namesShown), name)
+		s.reportChoice("The manifests have the environments %s. All are imported, because the corrections refer to %q. "+howToChoose,
+			words.Some(words.Quoted(both), namesShown), name)
 	} else {
 		s.keep(choice)
 	}
@@ -80,9 +80,9 @@ func checkNamespace(wanted string, workloads []workload.Workload) error {
 		known[cmp.Or(groups[w.Name], w.Namespace)] = true
 	}
 	delete(known, "")
-	names := cmp.Or(words.Some(slices.Sorted(maps.Keys(known)), namesShown), "no namespace")
-	return fmt.Errorf("no trace, path or namespace is of the environment %q: the files that were read name %s\n"+
-		"if it has files of its own, import those", wanted, names)
+	names := cmp.Or(words.Some(words.Quoted(slices.Sorted(maps.Keys(known))), namesShown), "no namespace")
+	return fmt.Errorf("no trace, path or namespace belongs to environment %q: the files that were read name %s\n"+
+		"if that environment has its own files, import those", wanted, names)
 }
 
 // tracedNamespaces returns the namespaces, or environment groups, of the services that have spans.
@@ -105,8 +105,8 @@ func (s *selection) reportChoice(format string, args ...any) {
 func (s *selection) keep(choice environments.Choice) {
 	all := s.workloads
 	s.workloads, s.workloadNotes = s.sources.Manifests.WorkloadsIn(choice)
-	s.reportChoice("Of the environments in the manifests, the import takes %s, and not %s. "+howToChoose,
-		words.Some(choice.Taken, namesShown), words.Some(choice.Left, namesShown))
+	s.reportChoice("The manifests have several environments: imported %s, and excluded %s. "+howToChoose,
+		words.Some(words.Quoted(choice.Taken), namesShown), words.Some(words.Quoted(choice.Left), namesShown))
 	var called []string
 	for _, w := range s.workloads {
 		if choice.Leaves(w) {
@@ -114,7 +114,7 @@ func (s *selection) keep(choice environments.Choice) {
 		}
 	}
 	if called != nil {
-		s.reportChoice("Kept of another environment, because a call leads there: %s.", words.Some(called, namesShown))
+		s.reportChoice("Included from another environment, because an imported service calls them: %s.", words.Some(words.Quoted(called), namesShown))
 	}
 	if gap, found := input.StoresOnlyIn(all, s.workloads); found && len(s.traced) == 0 {
 		gap.Name = "other-environment"

@@ -27,7 +27,7 @@ spec:
 	}
 	fmt.Print(made.Scenario)
 	// Output:
-	// # Made by nines import from manifests. Keep corrections in a file for --with.
+	// # Made by nines import from manifests. Put corrections in a separate file, and pass it with --with.
 	// systems:
 	//   web:
 	//     kind: service
@@ -35,11 +35,11 @@ spec:
 	//     cores: 0.5
 	//     deploy: {}
 	//     balancer: caller
-	//     service: guess(1ms)  # the files have no times
+	//     service: guess(1ms)  # not measured by any trace
 	// load:
 	//   users:
-	//     calls: web  # guess: no source shows where requests come in
-	//     open: 10/s  # guess: no source tells the load
-	//     deadline: 1s  # guess: no source tells how long users wait
+	//     calls: web  # guess: the input shows no entry point
+	//     open: 10/s  # guess: the input has no request rate
+	//     deadline: 1s  # guess: the input has no client timeout
 	// measure: {to: 60s, report: [yield(users), "latency(users, p50)", "latency(users, p99)"]}
 }

@@ -21,7 +21,7 @@ func (out *Import) warnOfFailures(load string, yield experiments.Quantity) {
 	isTraced := slices.ContainsFunc(out.entries, func(e entry) bool { return e.load == load && e.Requests > 0 })
 	if yield.Den == 0 {
 		if !isTraced { // for a traced load, the fit already says "undecided"
-			out.Warnings = append(out.Warnings, fmt.Sprintf("%s sent no request in the trial run: use nines run to see whether its requests succeed", load))
+			out.Warnings = append(out.Warnings, fmt.Sprintf("workload %q sent no request in the test run: use nines run to see whether its requests succeed", load))
 		}
 		return
 	}
@@ -30,6 +30,6 @@ func (out *Import) warnOfFailures(load string, yield experiments.Quantity) {
 		allowed, remedy = tracedFailuresMax, "check the guesses, and whether the traces show a healthy system"
 	}
 	if failing := 1 - float64(yield.Num)/float64(yield.Den); failing > allowed {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%.0f%% of the requests of %s fail even without a fault: %s", 100*failing, load, remedy))
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%.0f%% of the requests from %q fail even without a fault: %s", 100*failing, load, remedy))
 	}
 }

@@ -47,7 +47,7 @@ func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
 	if lacksMeasure := cause.Kind == mistake.NotMeasured && cause.Name == s.Name; !hasServiceKey && !lacksMeasure {
 		return ""
 	}
-	return fmt.Sprintf("the import gives %[1]s the kind %[2]s: if it is a service, write systems.%[1]s.kind: service", s.Name, s.Kind)
+	return fmt.Sprintf("%[1]q was imported with kind %[2]s: if it is a service, write systems.%[1]s.kind: service", s.Name, s.Kind)
 }
 
 var machineName = regexp.MustCompile(`^([\w-]+)\.\d+$`)
@@ -58,12 +58,12 @@ func hintOfMachines(name string, s *callgraph.System, drafted *document.Node) st
 	if found := machineName.FindStringSubmatch(name); found == nil || found[1] != s.Name {
 		return ""
 	}
-	counted := "that hold copies of the same data"
+	counted := "that replicate the same data"
 	if s.Kind == callgraph.Service {
 		counted = "in one environment"
 	}
 	key := sizeKey(yamledit.At(drafted, "systems", s.Name, "kind").Text)
-	return fmt.Sprintf("the import counts only the machines of %[1]s %[2]s: if there are more, set systems.%[1]s.%[3]s", s.Name, counted, key)
+	return fmt.Sprintf("the import counts only the machines of %[1]q %[2]s: if there are more, set systems.%[1]s.%[3]s", s.Name, counted, key)
 }
 
 // hintOfZones returns a hint if the error refers to a placeholder zone that real zone names have replaced, and
@@ -76,7 +76,7 @@ func (d *draft) hintOfZones(cause mistake.Error) string {
 	for _, name := range namePattern.FindAllString(cmp.Or(cause.Name, cause.Value), -1) {
 		isStalePlaceholder := !slices.Contains(sites, name) && slices.Contains(guessedZones, name)
 		if sites != nil && isStalePlaceholder {
-			return name + " only stands in for a zone that no source names, and the sites are now " + words.List(sites, "and")
+			return fmt.Sprintf("%q was a placeholder for an unnamed zone, and the sites are now %s", name, words.List(words.Quoted(sites), "and"))
 		}
 	}
 	return ""

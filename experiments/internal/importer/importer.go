@@ -84,7 +84,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 		return nil, err
 	}
 	if len(taken.traced)+len(taken.workloads) == 0 {
-		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
+		return nil, errors.New(strings.Join(append([]string{"the input has no spans and no services to import"}, notes...), "\n"))
 	}
 	graph, err := taken.graph(corrections)
 	if err != nil {
@@ -123,7 +123,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 
 func checkSize(systems int) error {
 	if systems > callgraph.SystemsMax {
-		return fmt.Errorf("the input has %d systems, and an import takes at most %d: export fewer namespaces or services", systems, callgraph.SystemsMax)
+		return fmt.Errorf("the input has %d systems, and the limit for an import is %d: export fewer namespaces or services", systems, callgraph.SystemsMax)
 	}
 	return nil
 }

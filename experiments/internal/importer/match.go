@@ -2,7 +2,9 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -102,11 +104,11 @@ func (m *model) match(workloads []workload.Workload) map[string]*callgraph.Syste
 				m.workloads[s] = all[0]
 				systems[all[0].Name] = cmp.Or(systems[all[0].Name], s)
 				if rank >= reliableRules || inOtherNamespace(s, all[0]) {
-					m.assumed[s] = all[0].Name
+					m.assumed[s] = strconv.Quote(all[0].Name)
 					if all[0].Namespace != "" {
-						m.assumed[s] += " in " + all[0].Namespace
+						m.assumed[s] += " in namespace " + strconv.Quote(all[0].Namespace)
 					}
-					unsure = append(unsure, s.Name+" is "+m.assumed[s])
+					unsure = append(unsure, fmt.Sprintf("%q is %s", s.Name, m.assumed[s]))
 				}
 			case len(all) > 1 && all[0].Namespace != all[1].Namespace:
 				ambiguous = words.Once(ambiguous, s.Name)
@@ -114,10 +116,10 @@ func (m *model) match(workloads []workload.Workload) map[string]*callgraph.Syste
 		}
 	}
 	if unsure != nil {
-		m.note("Names or namespaces differ, but it is assumed that %s.", words.List(unsure, "and"))
+		m.note("Names or namespaces differ between traces and manifests. The import assumes that %s.", words.List(unsure, "and"))
 	}
 	if ambiguous != nil {
-		m.note("Several namespaces have %s. Export the manifests of only one.", words.Some(ambiguous, 3))
+		m.note("Several namespaces have %s. Export the manifests of only one.", words.Some(words.Quoted(ambiguous), 3))
 	}
 	return systems
 }

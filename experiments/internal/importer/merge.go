@@ -65,10 +65,10 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 		onlyDeclared = append(onlyDeclared, m.systems[w.Name].Name)
 	}
 	if g.Traces > 0 && workloads != nil && onlyTraced != nil {
-		m.note("In the traces, but in no manifest: %s.", words.List(onlyTraced, "and"))
+		m.note("In the traces, but in no manifest: %s.", words.List(words.Quoted(onlyTraced), "and"))
 	}
 	if g.Traces > 0 && onlyDeclared != nil {
-		m.note("In the manifests, but in no trace: %s.", words.List(onlyDeclared, "and"))
+		m.note("In the manifests, but in no trace: %s.", words.List(words.Quoted(onlyDeclared), "and"))
 	}
 	m.addOutsideStores()
 	slices.SortFunc(g.Systems, byName)
@@ -78,7 +78,7 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 	}
 	m.feedWorkers()
 	if m.circular != nil {
-		m.note("Calls that would close a circle are left out: %s.", words.List(m.circular, "and"))
+		m.note("Excluded calls that would form a dependency cycle: %s.", words.List(m.circular, "and"))
 	}
 	m.findGaps()
 	m.findUnsplit()
@@ -112,13 +112,13 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 		switch {
 		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrected.names(w):
 		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrected.names(w):
-			left = append(left, w.Name+" ("+auxiliaries[w.Role]+")")
+			left = append(left, fmt.Sprintf("%q (%s)", w.Name, auxiliaries[w.Role]))
 		default:
 			kept = append(kept, w)
 		}
 	}
 	if left != nil {
-		m.note("Left out, because no user's request needs %s: %s.", words.Agree(len(left), "it", "them"), words.List(left, "and"))
+		m.note("Excluded, because no user request depends on %s: %s.", words.Agree(len(left), "it", "them"), words.List(left, "and"))
 	}
 	return kept
 }
@@ -156,11 +156,11 @@ func (m *model) noteUnreached() {
 		if !reached(s) {
 			names = append(names, s.Name)
 		} else if w := m.workloads[s]; w != nil && w.Gateway != nil && !slices.ContainsFunc(m.Entries, func(e *callgraph.Entry) bool { return e.To.System == s }) {
-			m.note("A gateway has a route to %s, but no traced request comes in there, so its policy is left out.", s.Name)
+			m.note("A gateway has a route to %q, but no traced request enters there, so the route's policy is ignored.", s.Name)
 		}
 	}
 	if names != nil {
-		m.note("No load reaches %s, so no answer is about %s.", words.Some(names, 6), words.Agree(len(names), "it", "them"))
+		m.note("No requests reach %s, so the results do not cover %s.", words.Some(words.Quoted(names), 6), words.Agree(len(names), "it", "them"))
 	}
 }
 
@@ -173,15 +173,15 @@ func reached(s *callgraph.System) bool {
 func (m *model) unknown() []string {
 	all := []string{"queues", "pools", "breakers", "fallbacks"}
 	if m.Traces > 0 {
-		all = append(all, "time-outs, retries and optional calls where nothing failed")
+		all = append(all, "timeouts, retries and optional calls where no traced call failed")
 	} else {
-		all = append(all, "threads", "endpoints", "optional calls", "the time-outs in the code")
+		all = append(all, "threads", "endpoints", "optional calls", "timeouts set in code")
 	}
 	if len(m.workloads) == 0 {
 		all = append(all, "health checks")
 	}
 	if slices.ContainsFunc(m.Entries, isUnscaled) {
-		all = append(all, "how many requests sampling has left out")
+		all = append(all, "the trace sampling rate")
 	}
-	return append(all, "how often things fail")
+	return append(all, "failure rates")
 }

@@ -32,7 +32,7 @@ func (d *draft) mesh(k *mapBuilder, from *callgraph.System, c callgraph.Call) {
 	if egress == workload.ThroughIstio {
 		d.sidecar(k, callee.Policy, c)
 	} else if callee.Policy != nil {
-		d.note("%s has no sidecar of Istio, so its calls get no time-outs, retries or limits from Istio's rules.", from.Name)
+		d.note("Service %q has no Istio sidecar, so its calls get no timeouts, retries or limits from Istio's rules.", from.Name)
 	}
 	if egress == workload.Direct && callee.BindsChannels {
 		var channel mapBuilder
@@ -55,7 +55,7 @@ func (d *draft) dropSidecarKeys(k *mapBuilder, s *callgraph.System) {
 	}
 	if slices.ContainsFunc(*k, isOfSidecar) && slices.ContainsFunc(d.Systems, goesAround) {
 		*k = slices.DeleteFunc(*k, isOfSidecar)
-		d.note("A caller of %s has no sidecar, so Istio's balancing and outlier detection are left out for all its callers.", s.Name)
+		d.note("A caller of %q has no sidecar, so Istio's load balancing and outlier detection are ignored for all its callers.", s.Name)
 	}
 }
 
@@ -67,7 +67,7 @@ func (d *draft) sidecar(k *mapBuilder, policy []document.Entry, c callgraph.Call
 		switch {
 		case e.Key.Text == "timeout" && c.Timeout > 0 && c.Timeout < limit:
 		case e.Key.Text == "retry" && c.Retries > 0:
-			d.note("Calls of %s have the retries that the traces show, and not those of its route.", c.To.System.Name)
+			d.note("Calls to %q use the retries seen in the traces, not those of its Istio route.", c.To.System.Name)
 		default:
 			k.set(e.Key.Text, e.Value)
 		}

@@ -3,6 +3,7 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments/document"
@@ -78,7 +79,7 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 	}
 	for _, to := range m.configuredCallees(s) {
 		if to.Kind != callgraph.Service && m.untraced[to] && !isTraced(to.Kind) {
-			call := workload.MissingCall{Name: to.Name, Why: s.Name + " has its address, but no trace shows a call"}
+			call := workload.MissingCall{Name: to.Name, Why: "service " + strconv.Quote(s.Name) + " has its address, but no trace shows a call"}
 			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: to, isUncalled: true})
 		}
 	}

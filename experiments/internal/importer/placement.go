@@ -25,21 +25,21 @@ func (d *draft) place(k *mapBuilder, s *callgraph.System, key string) int64 {
 	n := document.NewText(formatInt(count))
 	switch {
 	case hasUnreplicatedQueue(w):
-		count, n = 1, d.guess("1", "of "+formatInt(count)+", because the files show no replicated queue")
+		count, n = 1, d.guess("1", "only 1 of "+formatInt(count)+" brokers counts, because the files show no replicated queue")
 	case d.assumed[s] != "":
-		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
+		n = d.guess(n.Text, "assumed to be "+d.assumed[s]+" from the manifests")
 	case d.outside[s] != "":
 		n = d.guess(n.Text, "no file describes it")
 	case w != nil && w.Guesses["machines"] != "":
 		n = d.capacityGuess(n.Text, w.Guesses["machines"])
 	case count > 1 && s.Kind != callgraph.Service && (w == nil || !w.Failover):
-		n = d.guess(n.Text, "its pods are taken for one cluster")
+		n = d.guess(n.Text, "its pods are assumed to form one cluster")
 	case w == nil && s.Doubt != "":
 		n = d.capacityGuess(n.Text, s.Doubt)
 	case count == 0 && s.Kind == callgraph.Service && !s.Untraced:
 		n = d.capacityGuess("1", "the spans name no instance")
 	case count == 0 && s.Unnamed:
-		n = d.guess("1", "its callers name no host, so it may even be several stores")
+		n = d.guess("1", "client spans name no host, so this may be several stores")
 	case count == 0:
 		n = d.guess("1", "traces do not show its machines")
 	}
@@ -105,7 +105,7 @@ func (d *draft) doubtOfZones(s *callgraph.System) string {
 	case d.poolOf(s) != nil && len(d.machinesByZone(s, w.Machines)) > 1:
 		return "the scheduler prefers different zones, but nothing requires them"
 	}
-	return "no source tells its zones"
+	return "its zones are unknown"
 }
 
 // zonesOf returns the zones that s runs in, or nil if the scenario has no sites. Without evidence that s is spread

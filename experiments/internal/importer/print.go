@@ -25,7 +25,7 @@ func (d *draft) print(tree *document.Node, isCompose bool) string {
 	} else if d.Traces == 0 {
 		from = from[1:]
 	}
-	fmt.Fprintf(&b, "# Made by nines import from %s. Keep corrections in a file for --with.\n", words.List(from, "and"))
+	fmt.Fprintf(&b, "# Made by nines import from %s. Put corrections in a separate file, and pass it with --with.\n", words.List(from, "and"))
 	for _, e := range tree.Entries {
 		d.printEntry(&b, e, "", e.Key.Text == "systems" || e.Key.Text == "load")
 	}

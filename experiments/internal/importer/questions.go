@@ -86,22 +86,22 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 		closing = words.Once(closing, fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name))
 	}
 	g := alike[0]
-	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(callers, namesShown), words.Capital(g.Why)
+	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(words.Quoted(callers), namesShown), words.Capital(g.Why)
 	switch {
 	case g.isUnread:
-		return Question{Text: "Is this the whole system? " + g.Why + ".", Command: g.command, Advice: "If it changes nothing:", Answer: closing}
+		return Question{Text: "Is this the whole system? " + g.Why + ".", Command: g.command, Advice: "If nothing that requests depend on is missing:", Answer: closing}
 	case g.isUncalled:
 		return d.callerQuestion(alike, tree)
 	case g.target != nil && d.untraced[g.caller]:
-		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If it is right:", Answer: closing}
+		return Question{Text: fmt.Sprintf("%s call %q? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If the guess is right:", Answer: closing}
 	case g.OfRedundancy:
-		return Question{Text: fmt.Sprintf("Can one failure stop %s? %s.", words.Some(callers, namesShown), why), Advice: "If not:", Answer: closing}
+		return Question{Text: fmt.Sprintf("Can one failure stop %s? %s.", words.Some(words.Quoted(callers), namesShown), why), Advice: "If not:", Answer: closing}
 	case g.Kind == "":
 		return Question{Text: fmt.Sprintf("What else %s depend on? %s.", who, why), Advice: "If nothing:", Answer: closing}
 	}
 	name := d.names.Take(workload.OutsideName(g.Name))
 	q.Text = fmt.Sprintf("What %s call at %s? %s.", who, g.Name, why)
-	q.Advice = fmt.Sprintf("If requests do not need it, take only the %s with ~.", words.Agree(len(closing), "line", "lines"))
+	q.Advice = fmt.Sprintf("If requests do not depend on it, uncomment only the %s ending in ~.", words.Agree(len(closing), "line", "lines"))
 	q.Answer = []string{fmt.Sprintf("systems.%s: %s", name, smallest(g.Kind))}
 	for _, g := range alike {
 		q.Answer = words.Once(q.Answer, callLine(g.caller, name, keysOfCall(alike[0].Kind)))
@@ -117,12 +117,12 @@ const namesShown = 3
 // callers, unless that would form a cycle.
 func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
-	q.Text = fmt.Sprintf("Who calls %s? %s.", g.Name, words.Capital(g.Why))
+	q.Text = fmt.Sprintf("Which service calls %q? %s.", g.Name, words.Capital(g.Why))
 	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name)
 	if leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
 		return Question{Text: q.Text, Advice: "If no request needs it:", Answer: []string{closing}}
 	}
-	q.Advice = fmt.Sprintf("If no request needs it, write %q. Probably:", closing)
+	q.Advice = fmt.Sprintf("If no request needs it, write %q. Otherwise, the likely answer is:", closing)
 	for _, g := range alike {
 		keys := keysOfCall(g.target.Kind)
 		if d.role(g.target) == workload.Worker {
@@ -177,19 +177,19 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 		switch size := sizeKey(kind.Text); {
 		case isUndescribed && d.isGuess(e.Value, size):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("Is %s replicated? No file describes it, so it has one machine.", name),
-				Advice: "If it has three, with failover:",
+				Text:   fmt.Sprintf("Is %q replicated? No file describes it, so the scenario assumes one machine.", name),
+				Advice: "If it has three replicas and automatic failover:",
 				Answer: []string{fmt.Sprintf("systems.%s.%s: 3", name, size)},
 			})
 		case d.isGuess(e.Value, "failover"):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("Does %s fail over by itself? The files show nothing that promotes a replica.", name),
+				Text:   fmt.Sprintf("Does %q fail over automatically? The files show nothing that promotes a replica.", name),
 				Advice: "If it does:",
 				Answer: []string{fmt.Sprintf("systems.%s.failover: true", name)},
 			})
 		case kind.Text == "node-pool" && d.isGuess(e.Value, size):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("How many nodes does %s have?", name),
+				Text:   fmt.Sprintf("How many nodes does node pool %q have?", name),
 				Advice: "The guess is:",
 				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, unmarked(e.Value.Get(size)))},
 			})
@@ -203,8 +203,8 @@ func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
 	for _, h := range d.jobQueues {
 		if d.isGuess(tree, "systems", h.producer.Name, "calls", h.worker.Name) {
 			all = append(all, Question{
-				Text:   fmt.Sprintf("May jobs wait in %s while %s is down?", h.store.Name, h.worker.Name),
-				Advice: "Until you say so, that counts as downtime:",
+				Text:   fmt.Sprintf("Is it acceptable for jobs to wait in %q while worker %q is down?", h.store.Name, h.worker.Name),
+				Advice: "The scenario counts that as downtime. If it is acceptable:",
 				Answer: []string{fmt.Sprintf("systems.%s.calls.%s.optional: true", h.producer.Name, h.worker.Name)},
 			})
 		}

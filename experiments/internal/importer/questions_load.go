@@ -16,8 +16,8 @@ import (
 func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 	loads := d.loadsByReach(tree)
 	for _, ask := range []struct{ key, text string }{
-		{"open", "How many requests arrive?"},
-		{"deadline", "How long do users wait for an answer?"},
+		{"open", "What is the request rate?"},
+		{"deadline", "How long do users wait for a response?"},
 	} {
 		q := Question{Text: ask.text, Advice: "The guess is:"}
 		for _, load := range loads {

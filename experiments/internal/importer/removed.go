@@ -63,7 +63,7 @@ func (m *model) dropCallsToRemoved() {
 			if !m.corrected.removes(name) || isCallCorrected {
 				return false
 			}
-			m.note("The files suggest that %s calls %s, but the corrections remove that system.", s.Name, name)
+			m.note("The files suggest that %q calls %q, but the corrections remove that system.", s.Name, name)
 			return true
 		}
 		e := s.Endpoints[0]

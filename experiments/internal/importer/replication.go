@@ -37,7 +37,7 @@ func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) 
 		if voters := w.Replication.Voters; voters > 0 {
 			k.set("controllers", d.voters(s, voters))
 			if voters < workload.VotersLeast {
-				d.note("%s has fewer than three controllers or ZooKeeper servers. While one is down, no partition can get a new leader.", s.Name)
+				d.note("Kafka cluster %q has fewer than three controllers or ZooKeeper servers. While one is down, no topic partition can elect a new leader.", s.Name)
 			}
 		}
 	case w.Replication.Arbiters > 0 && w.Failover:
@@ -59,7 +59,7 @@ func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) 
 func (d *draft) topicReplication(r workload.Replication, most int64) (settings mapBuilder) {
 	copies := min(cmp.Or(r.Copies, 1), most)
 	if settings.setText("replication.factor", formatInt(copies)); r.Copies == 0 {
-		settings.set("replication.factor", d.guess("1", "Kafka's default, unless a topic is made with more"))
+		settings.set("replication.factor", d.guess("1", "Kafka's default, unless a topic sets its own"))
 	}
 	if inSync := min(r.InSync, copies); inSync > 1 {
 		settings.setText("min.insync.replicas", formatInt(inSync))
@@ -90,7 +90,7 @@ func (d *draft) arbiters(s *callgraph.System, r workload.Replication) *document.
 	}
 	n := d.voters(s, count)
 	if d.zones != nil {
-		d.comments[n] = comment{"nothing keeps an arbiter from the zone of a replica", true}
+		d.comments[n] = comment{"an arbiter may share a zone with a replica", true}
 	}
 	return n
 }

@@ -36,17 +36,17 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	}
 	switch {
 	case kind != s.Kind:
-		k.set("kind", d.explained(kind, "stands for "+s.Kind+", because several services get each message"))
+		k.set("kind", d.explained(kind, "used instead of "+s.Kind+", because several services get each message"))
 	case !reached(s) && d.isCoordinator(s):
-		k.set("kind", d.explained(kind, "Kafka's own controllers stand in for it"))
+		k.set("kind", d.explained(kind, "unused: the Kafka model has its own controllers"))
 	case !reached(s):
-		k.set("kind", d.explained(kind, "no load reaches it"))
+		k.set("kind", d.explained(kind, "no requests reach it"))
 	case s.Untraced:
 		k.set("kind", d.explained(kind, "only its callers have spans"))
 	case d.outside[s] != "":
-		k.set("kind", d.guess(kind, "an outside host in "+d.outside[s]))
+		k.set("kind", d.guess(kind, "an external host in "+d.outside[s]))
 	case d.untraced[s] && kind != callgraph.Service && d.workloads[s].Sign != "":
-		k.set("kind", d.guess(kind, "by "+d.workloads[s].Sign))
+		k.set("kind", d.guess(kind, "inferred from "+d.workloads[s].Sign))
 	case kind == workload.OtherStore || kind == workload.OtherBroker && d.untraced[s]:
 		k.set("kind", d.guess(kind, "nines has no model of this product"))
 	default:
@@ -59,7 +59,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.missingCalls(&k, s)
 	case s.Topic:
 		if sizeKeys[kind] == "brokers" && !d.untraced[s] {
-			k.set("linger", d.explained("0s", "the producers' own times include it"))
+			k.set("linger", d.explained("0s", "included in the producers' service times"))
 		}
 		d.consumers(&k, s, kind)
 	default:
@@ -125,7 +125,7 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 	case d.untraced[s]:
 	case hasTracedLimit && threadsInUse(s) < threadUtilisationMax*float64(s.Threads*each*machines):
 		threads = s.Threads * each
-		k.set("threads", d.capacityGuess(formatInt(threads), "further requests took longer"))
+		k.set("threads", d.capacityGuess(formatInt(threads), "latency rose above this concurrency"))
 	default:
 		k.set("threads", d.capacityGuess(formatInt(threads), "traces show no limit"))
 	}
@@ -142,7 +142,7 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 	var pools, endpoints mapBuilder
 	for _, store := range callees(s) {
 		if size := s.Pools[store]; size > 0 {
-			pools.set(store.Name, d.capacityGuess(formatInt(size*each), "further queries took longer"))
+			pools.set(store.Name, d.capacityGuess(formatInt(size*each), "queries slowed above this concurrency"))
 		}
 	}
 	if pools != nil {
@@ -194,18 +194,18 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 			what = "cores and autoscaler are"
 		}
 		*k = slices.DeleteFunc(*k, func(e document.Entry) bool { return e.Key.Text == "cores" || e.Key.Text == "autoscale" })
-		d.note("The own times of %s would need %.0f%% of its %s cores, so they are hardly all CPU time. Its %s left out.", s.Name, 100*working/cores, limit.Text, what)
+		d.note("The traced service times of %q would use %.0f%% of its %s cores, so they are unlikely to be all CPU time. Its %s ignored.", s.Name, 100*working/cores, limit.Text, what)
 	case cores > float64(threads):
 		k.set("threads", d.capacityGuess(formatInt(int64(math.Ceil(cores))), "one for each core"))
 	case d.comments[limit].text == "":
-		d.comments[limit] = comment{"all own time counts as CPU time", false}
+		d.comments[limit] = comment{"all service time counts as CPU time", false}
 	}
 }
 
 // endpoint adds the service times, error rate and calls of e to k.
 func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	if d.untraced[e.System] {
-		k.set("service", d.capacityGuess(d.guessTime(e), "the files have no times"))
+		k.set("service", d.capacityGuess(d.guessTime(e), "not measured by any trace"))
 	} else if !e.Before.IsZero() {
 		k.setText("service", e.Before.String())
 	}
@@ -215,11 +215,11 @@ func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	if len(e.Calls) > 0 {
 		calls := d.calls(e)
 		if k.set("calls", calls); d.untraced[e.System] {
-			d.comments[calls] = comment{"once each and in this order", true}
+			d.comments[calls] = comment{"each is called once, in order", true}
 		}
 		for _, h := range d.jobQueues {
 			if h.producer == e.System {
-				d.comments[calls.Get(h.worker.Name)] = comment{"stands for jobs that go through " + h.store.Name, true}
+				d.comments[calls.Get(h.worker.Name)] = comment{"models jobs queued in " + strconv.Quote(h.store.Name), true}
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"fmt"
 	"math"
 
 	"nines/experiments/document"
@@ -45,13 +46,13 @@ func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 		}
 		if d.untraced[e.System] { // a single consumer would report the service's single point of failure twice
 			needed = min(max(2, d.workloads[e.System].Machines), consumersMax)
-			count = d.explained(formatInt(needed), "they only fetch for "+e.System.Name+", which fails by itself")
+			count = d.explained(formatInt(needed), fmt.Sprintf("they only fetch messages; failures of %q are modelled separately", e.System.Name))
 		}
 		if partitions = max(partitions, e.System.Machines, min(needed, consumersMax)); count.Text != "1" {
 			group.set("consumers", count)
 		}
 		if group.set("calls", calls.node()); e.Errors > 0 {
-			group.set("on-failure", d.guess("skip", "traces do not show what becomes of a message that fails"))
+			group.set("on-failure", d.guess("skip", "traces do not show how failed messages are handled"))
 		}
 		groups.set(groupName(names, e.System.Name), group.node())
 	}

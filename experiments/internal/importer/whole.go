@@ -30,7 +30,7 @@ func (c correctionList) infer(traced []spans.Span) (*callgraph.Graph, error) {
 	}
 	for _, part := range split.Parts {
 		if i := slices.IndexFunc(c, func(one correction) bool { return s.changesMeaning(one, part) }); i >= 0 {
-			const note = "No endpoint is split, because the correction of %s is about a whole one. To have them split, correct each part, such as systems.%s.endpoints.%s."
+			const note = "No endpoint is split by caller, because the correction of %s applies to an unsplit endpoint. To allow splitting, correct each part, such as systems.%s.endpoints.%s."
 			whole.Notes = append(whole.Notes, fmt.Sprintf(note, strings.Join(c[i].path, "."), part.System.Name, part.Name))
 			return whole, nil
 		}
@@ -105,7 +105,8 @@ func callsTo(service string, calls *document.Node) (names []string) {
 // single point of failure.
 func (m *model) findUnsplit() {
 	for _, u := range m.Unsplit {
-		call := workload.MissingCall{Name: u.Needed.Name, Why: "some kinds of request may always need " + u.Needed.Name + ", but the scenario leaves that to chance", OfRedundancy: true}
+		why := fmt.Sprintf("some kinds of request may always need %q, but the scenario makes that call at random", u.Needed.Name)
+		call := workload.MissingCall{Name: u.Needed.Name, Why: why, OfRedundancy: true}
 		m.gaps = append(m.gaps, gap{MissingCall: call, caller: u.Service})
 	}
 }

@@ -51,7 +51,7 @@ func (m *model) subscribe(s *callgraph.System) bool {
 	e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool {
 		leadsBack := leadsTo(c.To.System, broker, map[*callgraph.System]bool{})
 		if leadsBack && c.To.System != broker {
-			m.circular = append(m.circular, s.Name+" to "+c.To.System.Name)
+			m.circular = append(m.circular, describeCall(s, c.To.System))
 		}
 		return leadsBack
 	})

@@ -68,14 +68,14 @@ func (m *Imported) Headline() string {
 	for _, f := range m.Fit {
 		compared += f.Requests
 		if f.Misses != nil {
-			misses = append(misses, entryName(f)+" ("+strings.Join(f.Misses, ", ")+")")
+			misses = append(misses, strconv.Quote(entryName(f))+" ("+strings.Join(f.Misses, ", ")+")")
 		}
 	}
 	switch traces := words.Count(compared, "trace"); {
 	case m.Refused != "":
 		return text + "It cannot be run as it is."
 	case m.Traces == 0:
-		return text + "Without traces, its times and its load are guesses."
+		return text + "Without traces, its service times and request rates are guesses."
 	case m.Status == importer.Fits:
 		return text + "At the traced load and without faults, it fits the " + traces + "."
 	case m.Status == importer.Differs:
@@ -83,7 +83,7 @@ func (m *Imported) Headline() string {
 	case len(m.Fit) == 0:
 		return text + "No traced request could be compared with it."
 	default:
-		return text + "With " + traces + ", there are too few of each request to tell whether it fits."
+		return text + "With " + traces + ", there are too few per endpoint to tell whether it fits."
 	}
 }
 
@@ -115,7 +115,7 @@ func (m *Imported) Tell(p *Page) {
 		p.Line("and %d more with --json", more)
 	}
 	if m.Status == importer.Differs {
-		say(fmt.Sprintf("* off by more than %.0f%% (rate), %.0f%% (p50), %.0f%% (p99), or chance (errors)",
+		say(fmt.Sprintf("* off by more than %.0f%% (rate), %.0f%% (p50), %.0f%% (p99), or sampling noise (errors)",
 			100*importer.RateWithin, 100*importer.P50Within, 100*importer.P99Within))
 	}
 	p.Line("")
@@ -139,9 +139,9 @@ func bullets(p *Page, notes ...string) {
 // Gaps says what was guessed, and what is not known at all.
 func (m *Imported) Gaps() (sentences []string) {
 	if guessed := m.guessed(); guessed != nil {
-		sentences = append(sentences, "Guessed, with a comment each: "+strings.Join(guessed, "; ")+".")
+		sentences = append(sentences, "Guessed (see the comments in the scenario): "+strings.Join(guessed, "; ")+".")
 	}
-	return append(sentences, "The sources cannot show: "+strings.Join(m.Unknown, "; ")+".")
+	return append(sentences, "Not visible in the imported files: "+strings.Join(m.Unknown, "; ")+".")
 }
 
 // fitRow returns the table row of an entry point. Each cell is "traced|simulated", with * if the two differ too
@@ -207,7 +207,7 @@ func (m *Imported) guessed() (all []string) {
 	}
 	for _, key := range order {
 		if all = append(all, key); owners[key] != nil {
-			all[len(all)-1] += " of " + some(owners[key], 2)
+			all[len(all)-1] += " of " + some(words.Quoted(owners[key]), 2)
 		}
 	}
 	return all

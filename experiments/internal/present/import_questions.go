@@ -18,14 +18,14 @@ const questionColumns = 96
 // remains valid YAML if the user uncomments every line.
 func (m *Imported) QuestionsText(command, corrections string) string {
 	var b strings.Builder
-	b.WriteString("## What the files cannot tell, the most important first. Each answer is a guess:\n")
-	b.WriteString("## correct it, remove the # before it, and import again. No import changes this file.\n")
+	b.WriteString("## Questions that the imported files leave open, most important first. Each answer is a guess:\n")
+	b.WriteString("## correct it, remove the # before it, and import again. This file is never overwritten.\n")
 	if corrections != "" {
 		fmt.Fprintf(&b, "## Copy the answers to your corrections, %q.\n", corrections)
 	}
 	fmt.Fprintf(&b, "##   %s\n", strings.ReplaceAll(command, "\n", "\n## "))
 	if open := len(m.blocking()); open > 0 {
-		fmt.Fprintf(&b, "## There is no all-clear until %s answered.\n", words.Agree(open, "question 1 is", fmt.Sprintf("questions 1 to %d are", open)))
+		fmt.Fprintf(&b, "## nines cannot report that the design passes until %s answered.\n", words.Agree(open, "question 1 is", fmt.Sprintf("questions 1 to %d are", open)))
 	}
 	wrap := func(text string) string { return new(Page).Wrap(text, questionColumns) }
 	for i, q := range m.Questions {
@@ -57,7 +57,7 @@ func (m *Imported) Doubts() (lists [][]input.Choice) {
 		lists = append(lists, m.Choices)
 	}
 	if open := m.blocking(); len(open) > 0 {
-		list := []input.Choice{{Text: "No all-clear is possible with " + words.Count(len(open), "open question") + "."}}
+		list := []input.Choice{{Text: "The design cannot pass a review until you answer " + words.Count(len(open), "open question") + "."}}
 		for _, q := range open[:min(questionsShown, len(open))] {
 			list = append(list, input.Choice{Text: q.Text, Command: q.Command})
 		}

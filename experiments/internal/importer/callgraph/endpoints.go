@@ -192,7 +192,7 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 		}
 	}
 	if count > 0 && s.Kind == Service {
-		in.note("%s has more than %d endpoints. Its %d rarest routes are joined by what they call, under the name other.", s.Name, EndpointsMax, count)
+		in.note("Service %q has more than %d endpoints. Its %d rarest routes are grouped by the systems they call, under the name \"other\".", s.Name, EndpointsMax, count)
 	}
 }
 

@@ -47,7 +47,7 @@ func (in *inference) findEntries() {
 		if hasTooFew {
 			by = nil
 		} else if brief {
-			in.note("The traces of %s cover only %s, and its rate is that of this time.", by.Name, Duration(float64(covered[by])))
+			in.note("The traces of %q cover only %s, so its request rate is measured over that period.", by.Name, Duration(float64(covered[by])))
 		}
 		if _, known := perSecond[by]; !known {
 			perSecond[by] = in.ratePerTrace(starts[by])
@@ -67,24 +67,24 @@ const unevenSamplingRatio = 2
 // producers.
 func (in *inference) noteLoadCaveats() {
 	if paths := slices.Sorted(maps.Keys(in.probes)); paths != nil {
-		in.note("Requests for %s are taken for probes, and are not counted as load.", words.Some(paths, 6))
+		in.note("Requests for %s are treated as health checks or metrics scrapes, and are not counted as load.", words.Some(paths, 6))
 	}
 	low, high := math.Inf(1), 0.0
 	for _, s := range in.shares {
 		low, high = min(low, float64(s.usual)), max(high, float64(s.usual))
 	}
 	if high > unevenSamplingRatio*low {
-		in.note("Some requests are sampled more often than others. Rates allow for that, but the chances and times of the services behind them do not.")
+		in.note("Some requests are sampled more often than others. Request rates are corrected for this, but the call probabilities and times of downstream services are not.")
 	}
 	if in.thinned > 0 {
-		in.note("%s left out, because the sampler has preferred them to others of the same request.", words.Count(in.thinned, "trace")+words.Agree(in.thinned, " is", " are"))
+		in.note("%s excluded, to correct for oversampling relative to other requests of the same type.", words.Count(in.thinned, "trace")+words.Agree(in.thinned, " is", " are"))
 	}
 	for _, e := range in.Entries {
 		for _, s := range in.Systems {
 			topic := e.To.System
 			mayBeSameTopic := topic.Topic && s.Topic && s.Kind == topic.Kind && s.Consumers == nil
 			if mayBeSameTopic {
-				in.note("No producer of %s is traced, so it has a load of its own. If its messages come from %s, join the two with --with.", topic.Name, s.Name)
+				in.note("No producer of topic %q is traced, so it gets its own workload. If its messages come from %q, join the two with --with.", topic.Name, s.Name)
 				break
 			}
 		}
@@ -159,7 +159,7 @@ func (in *inference) externalArrivals() (loads []arrival) {
 		in.note("%s no parent in the files, and %s not counted as load.", have(left, "span"), words.Agree(left, "is", "are"))
 	}
 	if slices.Sort(outside); outside != nil {
-		in.note("Most requests to %s have a parent that is not in the files. They count as load from outside.", words.Some(outside, 3))
+		in.note("Most requests to %s have a parent span that is not in the files. They count as external traffic.", words.Some(words.Quoted(outside), 3))
 	}
 	return loads
 }
@@ -193,7 +193,7 @@ func (in *inference) ratePerTrace(starts []int64) float64 {
 	}
 	if pauses := len(gaps) - int(counted); pauses > 0 {
 		share := covered / float64(starts[len(starts)-1]-starts[0]) * float64(len(gaps)) / counted
-		in.note("The rate leaves out %s without any trace. The mean over all the time is %s of it.", words.Count(pauses, "long pause"), Percent(share))
+		in.note("The request rate excludes %s without any trace. The mean rate over the whole period is %s of the imported rate.", words.Count(pauses, "long pause"), Percent(share))
 	}
 	if covered < float64(time.Millisecond) {
 		return 0
@@ -276,12 +276,12 @@ func (in *inference) breakCycles() {
 func (in *inference) leafOf(e *Endpoint) *Endpoint {
 	s := e.System
 	if s.Topic {
-		in.note("Messages of %s lead to further ones without an end. The call that closes this circle is left out.", s.Name)
+		in.note("Messages on topic %q trigger more messages on the same topic. The call that completes this cycle is excluded.", s.Name)
 		return nil
 	}
 	leaf := &Endpoint{System: s, Name: s.freeName(e.Name + "-last"), Write: e.Write, Before: e.Before, After: e.After, Errors: e.Errors, Latency: e.Latency}
 	s.Endpoints = append(s.Endpoints, leaf)
-	in.note("Calls of %s lead back to its endpoint %s. The circle ends at a copy without calls, %s.", s.Name, e.Name, leaf.Name)
+	in.note("Calls from %q lead back to its endpoint %q. The cycle ends at %q, a copy of that endpoint that makes no calls.", s.Name, e.Name, leaf.Name)
 	return leaf
 }
 

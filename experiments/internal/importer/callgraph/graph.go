@@ -174,7 +174,7 @@ func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	if in.resolve(); in.err != nil {
 		return nil, in.err
 	} else if len(in.visits) == 0 {
-		return nil, errors.New("no span shows a service at work")
+		return nil, errors.New("no span shows a service handling a request or message")
 	}
 	in.dropFragments()
 	in.makeEndpoints()
@@ -207,10 +207,10 @@ func (in *inference) describe(s *System) {
 	for _, e := range s.Endpoints {
 		e.findCalls(in.needs)
 		if e.perMessage() {
-			in.note("%s handles messages in batches. Each message gets its share of the own times and queries, and makes each call of its batch, so a called service may get too many.", s.Name)
+			in.note("Service %q handles messages in batches. The scenario divides service and query times among the messages, but each message makes every call of its batch, so downstream services may get too many calls.", s.Name)
 		}
 		if slices.ContainsFunc(e.Calls, func(c Call) bool { return c.Times == timesMax }) {
-			in.note("%s repeats a call %d times or more, and a scenario has no more than that.", s.Name, timesMax)
+			in.note("Service %q repeats a call %d times or more. The scenario caps the count at that limit.", s.Name, timesMax)
 		}
 	}
 	in.fitTimes(s)

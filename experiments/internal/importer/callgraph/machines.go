@@ -48,7 +48,7 @@ func (in *inference) countMachines(s *System) {
 	}
 	if len(hosts) > 1 && s.anonymous {
 		s.Machines, s.Instances, s.Doubt = 1, int64(count), "its instances may be different programs"
-		in.note("%s is the default name of a service, so its %d instances may be different programs. They count as one machine. Give each program a service.name.", s.Name, count)
+		in.note("%q is the default name of a service, so its %d instances may be different programs. They count as one machine. Give each program a service.name.", s.Name, count)
 		return
 	}
 	zones := map[string]int64{}
@@ -61,10 +61,10 @@ func (in *inference) countMachines(s *System) {
 	if count > len(hosts) {
 		s.Doubt = fmt.Sprintf("its %d instances name %s", count, words.Count(len(hosts), "host"))
 	} else if len(sightings) > count {
-		s.Doubt = fmt.Sprintf("%d instances were seen, but not all at a time", len(sightings))
+		s.Doubt = fmt.Sprintf("%d instances were seen, but not all at the same time", len(sightings))
 	}
 	if count > 1 && len(hosts) == 1 {
-		in.note("All instances of %s name one host, whose crash would stop them all.", s.Name)
+		in.note("All instances of %q report the same host, whose crash would stop them all.", s.Name)
 	}
 }
 

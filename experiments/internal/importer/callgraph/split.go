@@ -84,11 +84,11 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 			continue
 		}
 		if len(e.System.Endpoints) >= endpointsMax || in.isFallback(e.System) {
-			in.note("Whether %s needs %s depends on the request that has led to it. The scenario leaves that to chance, so it may hide a single point of failure.", e.System.Name, n.system.Name)
+			in.note("Whether %q needs %q depends on the upstream request. The scenario makes that call at random, so it may hide a single point of failure.", e.System.Name, n.system.Name)
 			in.Unsplit = words.Once(in.Unsplit, Unsplit{e.System, n.system})
 			continue
 		}
-		in.note("What %s calls depends on the request that has led to it, so some of its endpoints are split, with names that end in what they need.", e.System.Name)
+		in.note("The calls that %q makes depend on the upstream request, so some of its endpoints are split. Each new endpoint is named ENDPOINT-with-DEPENDENCY.", e.System.Name)
 		parts[e] = &route{routeKey: needing[0].route.routeKey, endpoint: e.addPart(n.system, needing)}
 		in.Parts = append(in.Parts, parts[e].endpoint)
 		for _, v := range needing {

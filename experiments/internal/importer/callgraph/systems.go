@@ -56,7 +56,7 @@ func (in *inference) service(s *spans.Span) *System {
 		return known
 	}
 	if in.namespaces[s.Process.Service] == severalNamespaces && s.Process.Namespace != "" {
-		in.note("%s is in several namespaces, and each has a system of its own.", Plain(name))
+		in.note("Service %q is in several namespaces, and is imported as one system per namespace.", Plain(name))
 		name += "." + s.Process.Namespace
 	}
 	service := in.system(Service, name)

@@ -163,7 +163,7 @@ func (in *inference) fitQueries(s *System) {
 		}
 		for _, store := range in.Systems {
 			if 100*failed[store] > all[store] { // more than 1%
-				in.note("%s of the calls from %s to %s failed. A store has no key for that, so they succeed here.", Percent(float64(failed[store])/float64(all[store])), s.Name, store.Name)
+				in.note("%s of the calls from %q to %q failed. Stores have no error rate setting, so these calls succeed in the scenario.", Percent(float64(failed[store])/float64(all[store])), s.Name, store.Name)
 			}
 		}
 	}

@@ -48,7 +48,7 @@ func (in *inference) resolve() {
 		v.calls = slices.DeleteFunc(v.calls, func(c call) bool { return c.to == nil })
 	}
 	if in.unanswered > 0 {
-		in.note("%s neither a server's span nor the name of another host, so the time counts as the caller's own.", have(in.unanswered, "call"))
+		in.note("%s neither a server span nor the name of another host, so the time counts as the caller's service time.", have(in.unanswered, "call"))
 	}
 }
 

@@ -56,8 +56,8 @@ type subscription struct {
 // walk records the visits and arrivals of a trace. weight is the number of requests that the trace represents.
 func (in *inference) walk(t *tree, weight float64) {
 	if t.simulated {
-		in.note("nines trace chooses failed and slow requests, so rates, errors and times are not the usual ones. " +
-			"Where one machine had a request twice at a time, it may have given a call to the wrong one.")
+		in.note("These spans come from nines trace, which favours failed and slow requests, so rates, errors and times are biased. " +
+			"If a machine handled two attempts of a request at once, a call may be attributed to the wrong attempt.")
 	}
 	earlier := len(in.arrivals)
 	for _, top := range t.tops {

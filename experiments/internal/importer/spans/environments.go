@@ -44,7 +44,7 @@ func OneEnvironment(all []Span, wanted string) (Environment, error) {
 	}
 	names, wanted := byPreference(counts), environmentName(wanted)
 	if wanted != "" && counts[wanted] == 0 {
-		return Environment{}, fmt.Errorf("no trace is of the environment %s: the spans name %s", wanted, words.Some(names, notesMax))
+		return Environment{}, fmt.Errorf("no trace belongs to environment %q: the spans name %s", wanted, words.Some(words.Quoted(names), notesMax))
 	}
 	taken := cmp.Or(wanted, names[0])
 	if len(names) == 1 {
@@ -57,9 +57,9 @@ func OneEnvironment(all []Span, wanted string) (Environment, error) {
 		}
 	}
 	others := slices.DeleteFunc(names, func(name string) bool { return name == taken })
-	note := fmt.Sprintf("Only the traces of the environment %s are taken, and not those of %s. Choose another with --environment NAME.", taken, words.Some(others, notesMax))
+	note := fmt.Sprintf("Imported only the traces of environment %q, not those of %s. Choose another with --environment NAME.", taken, words.Some(words.Quoted(others), notesMax))
 	if lost := servicesLost(labelled, kept); len(lost) > 0 {
-		note += " That leaves out " + words.Some(lost, notesMax) + "."
+		note += " That excludes " + words.Some(words.Quoted(lost), notesMax) + "."
 	}
 	return Environment{taken, kept, []string{note}}, nil
 }

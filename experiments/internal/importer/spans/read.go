@@ -51,13 +51,13 @@ func (s *Set) Read(name string, in io.Reader) error {
 	}
 	var notes []string
 	if r.damaged == 1 {
-		notes = append(notes, fmt.Sprintf("%v; the line was left out", r.damage))
+		notes = append(notes, fmt.Sprintf("%v; the line was skipped", r.damage))
 	} else {
-		notes = noteCount(notes, r.damaged, "left out %s: "+strings.Join(r.skipped, ", "), "damaged line")
+		notes = noteCount(notes, r.damaged, "skipped %s: "+strings.Join(r.skipped, ", "), "damaged line")
 	}
-	notes = noteCount(notes, r.unusable, "left out %s without usable ids or with fields of the wrong type", "span")
-	notes = noteCount(notes, r.signals, "left out %s of logs, metrics or profiles", "group")
-	notes = noteCount(notes, r.others, "left out %s without spans", "JSON value")
+	notes = noteCount(notes, r.unusable, "skipped %s without usable ids or with fields of the wrong type", "span")
+	notes = noteCount(notes, r.signals, "skipped %s of logs, metrics or profiles", "group")
+	notes = noteCount(notes, r.others, "skipped %s without spans", "JSON value")
 	if len(notes) == 0 && s.count == before {
 		notes = append(notes, "holds no spans")
 	}

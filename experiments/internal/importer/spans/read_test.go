@@ -94,7 +94,7 @@ func TestALineCutAnywhereCostsOnlyItself(t *testing.T) {
 		cut := line(2)[:size]
 		for _, text := range []string{line(1) + cut + "\n" + line(3), line(1) + line(3) + cut, cut + "\n" + line(1) + line(3)} {
 			got, notes := read(t, text)
-			if len(got) != 2 || got[1].ID != 3 || len(notes) != 1 || !strings.HasSuffix(notes[0], "; the line was left out") {
+			if len(got) != 2 || got[1].ID != 3 || len(notes) != 1 || !strings.HasSuffix(notes[0], "; the line was skipped") {
 				t.Fatalf("cut after %s: got %d spans and %q", cut, len(got), notes)
 			}
 		}
@@ -107,8 +107,8 @@ func TestNotes(t *testing.T) {
 		spans int
 		note  string
 	}{
-		{line(1) + "\n" + `{"resourceSpans":[` + "\n" + line(2), 2, "f: line 3: the JSON is cut off; the line was left out"},
-		{line(1) + `{"spans":[{"name":secret}]}`, 1, "f: line 2: the JSON is damaged at byte 19 of the line; the line was left out"},
+		{line(1) + "\n" + `{"resourceSpans":[` + "\n" + line(2), 2, "f: line 3: the JSON is cut off; the line was skipped"},
+		{line(1) + `{"spans":[{"name":secret}]}`, 1, "f: line 2: the JSON is damaged at byte 19 of the line; the line was skipped"},
 		{"one\ntwo\n" + line(1) + "four\n" + line(2), 2, "f: left out 3 damaged lines: 1, 2, 4"},
 		{line(1) + line(0), 1, "f: left out 1 span without usable ids or with fields of the wrong type"},
 		{line(1) + `[{"traceId":"a1","name":"x"},{"traceId":"a1","id":"2","parentId":"?"},{"traceId":"a1","id":"3","tags":7}]`, 1,

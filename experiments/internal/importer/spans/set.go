@@ -102,7 +102,7 @@ func (s *Set) check() error {
 }
 
 func tooMany(limit int, things string) error {
-	return fmt.Errorf("%w: more than %d %s; export a shorter time or fewer traces", ErrLimit, limit, things)
+	return fmt.Errorf("%w: more than %d %s; export a shorter period or fewer traces", ErrLimit, limit, things)
 }
 
 // Spans returns all spans, ordered by trace and ID, and a client before the server that shares its ID.
