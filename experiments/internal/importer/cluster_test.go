@@ -137,7 +137,7 @@ func TestOnlySidecarsApplyIstiosRules(t *testing.T) {
 	hashed := resource("networking.istio.io/v1 DestinationRule cart", "host: cart, trafficPolicy: {loadBalancer: {consistentHash: {useSourceIp: true}}}")
 	channels := podsOf{name: "cart", service: grpc}.String()
 	tryClusters(t, []clusterCase{
-		{"injection is off", web("false") + cart, "web.calls.cart = {}; cart.redispatch = ~; web has no sidecar"},
+		{"injection is off", web("false") + cart, `web.calls.cart = {}; cart.redispatch = ~; "web" has no Istio sidecar`},
 		{"the namespace has no label", web("") + cart + resource("v1 Namespace shop", ""), "web.calls.cart = {}"},
 		{"the namespace is unknown", web("") + cart, "web.calls.cart.retry.avoid = tried"},
 		{"a hash keeps its pod", web("true") + cart + hashed, "web.calls.cart.retry = {base: 25ms}"},

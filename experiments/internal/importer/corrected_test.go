@@ -72,7 +72,7 @@ var shopWithWorker = project(`
 
 func TestRemovalsOutliveWhatTheyRemove(t *testing.T) {
 	wantsOfEach(t, shopWithWorker, map[string]string{
-		"systems.db: ~":                 "systems.web.calls = {bus: {do: publish}}\nsuggest that web calls db",
+		"systems.db: ~":                 "systems.web.calls = {bus: {do: publish}}\nsuggest that \"web\" calls \"db\"",
 		"systems.worker: ~":             "systems.bus.groups = ~",
 		"systems.admin: ~":              "load.admin-users = ~",
 		"systems.db.machines: ~":        "systems.db.replicas = ~",
@@ -86,12 +86,12 @@ func TestErrorsSayWhatBecameOfAName(t *testing.T) {
 	inZone := traces(3, "web@1@east server x 0+5", "web@2@west server x 0+5")
 	for _, c := range []struct{ file, corrections, want string }{
 		{shopWithWorker, "systems:\n db:\n  threads: 4", "write systems.db.kind: service"},
-		{shopWithWorker, "expect: [utilisation(db) < 50%]", "gives db the kind postgres"},
+		{shopWithWorker, "expect: [utilisation(db) < 50%]", `"db" was imported with kind postgres`},
 		{shopWithWorker, "faults.f: {crash: db.3, at: 1s}", "set systems.db.replicas"},
 		{shopWithWorker, "systems.web.on: db.3", "set systems.db.replicas"},
 		{shopWithWorker, "systems.web.calls.bd: ~", "nothing to remove"},
 		{shopWithWorker, "systems.db.failovr: ~", "nothing to remove"},
-		{inZone, "faults.f: {crash: zone-a, at: 1s}", "the sites are now east and west"},
+		{inZone, "faults.f: {crash: zone-a, at: 1s}", `the sites are now "east" and "west"`},
 	} {
 		if _, err := tryImport(c.corrections, c.file); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("with %q: %v, want %q", c.corrections, err, c.want)

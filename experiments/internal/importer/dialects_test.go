@@ -52,12 +52,12 @@ func servedIn(environment, instance string) string {
 func TestWhatIsNoRedundancy(t *testing.T) {
 	const one = "systems.web.machines = ~\n"
 	for want, outlines := range map[string][]string{
-		one + "production are taken, and not those of staging": {servedIn("production", "web@1"), servedIn("staging", "web@2"), servedIn("staging", "web@3")},
-		one + "prod-eu are taken":                              {servedIn("prod-eu", "web@1"), servedIn("pre-prod", "web@2"), servedIn("pre-prod", "web@3")},
-		one + "none are taken":                                 {"web@1 server x 0+9", servedIn("dev", "web@2"), servedIn("dev", "web@3")},
-		"systems.web.machines = 2":                             {servedIn("Prod", "web@1"), servedIn("production", "web@2")},
-		one + "systems.jobs.kind = service":                    {servedIn("dev", "web@1"), "jobs@1 server x 0+9"},
-		"systems.web.calls = {auth: {}}\nleaves out tool":      {servedIn("live", "web@1") + "\n " + servedIn("shared", "auth"), servedIn("qa", "tool")},
+		one + `"production", not those of "staging"`:        {servedIn("production", "web@1"), servedIn("staging", "web@2"), servedIn("staging", "web@3")},
+		one + `environment "prod-eu", not`:                  {servedIn("prod-eu", "web@1"), servedIn("pre-prod", "web@2"), servedIn("pre-prod", "web@3")},
+		one + `environment "none", not`:                     {"web@1 server x 0+9", servedIn("dev", "web@2"), servedIn("dev", "web@3")},
+		"systems.web.machines = 2":                          {servedIn("Prod", "web@1"), servedIn("production", "web@2")},
+		one + "systems.jobs.kind = service":                 {servedIn("dev", "web@1"), "jobs@1 server x 0+9"},
+		"systems.web.calls = {auth: {}}\nexcludes \"tool\"": {servedIn("live", "web@1") + "\n " + servedIn("shared", "auth"), servedIn("qa", "tool")},
 
 		"systems.unknown_service-java.machines = guess(1)\nmay be different programs": {"unknown_service:java@1 server x 0+9", "unknown_service:java@2 server y 0+9"},
 		one + "systems.cart.kind = service":                                           {"unknown_service:java@1 server x 0+9 k8s.deployment.name=web", "unknown_service:java@2 server x 0+9 k8s.deployment.name=cart"},
@@ -76,7 +76,7 @@ func TestAnotherEnvironment(t *testing.T) {
 	if err != nil || len(made.Systems) != 1 || made.Systems[0].Name != "trial" {
 		t.Errorf("%v, %+v", err, made)
 	}
-	if _, err := importer.New(&sources, importer.Options{Environment: "qa"}); !strings.Contains(fmt.Sprint(err), "production, staging") {
+	if _, err := importer.New(&sources, importer.Options{Environment: "qa"}); !strings.Contains(fmt.Sprint(err), `"production", "staging"`) {
 		t.Error(err)
 	}
 }

@@ -71,11 +71,11 @@ func TestAnotherNamespace(t *testing.T) {
 	}
 	for wanted, want := range map[string]string{"": "a-prod", "production": "a-prod", "UAT": "a-uat", "a-qa": "a-qa"} {
 		made, err := importer.New(&sources, importer.Options{Registry: systems.Builtin(), Environment: wanted})
-		if err != nil || systemNames(made) != "web-"+want || !strings.Contains(fmt.Sprint(made.Choices), "takes "+want+",") {
+		if err != nil || systemNames(made) != "web-"+want || !strings.Contains(fmt.Sprint(made.Choices), fmt.Sprintf("imported %q,", want)) {
 			t.Errorf("%s: %v, %+v", wanted, err, made)
 		}
 	}
-	if _, err := importer.New(&sources, importer.Options{Environment: "b-qa"}); !strings.Contains(fmt.Sprint(err), "a-prod, a-qa") {
+	if _, err := importer.New(&sources, importer.Options{Environment: "b-qa"}); !strings.Contains(fmt.Sprint(err), `"a-prod", "a-qa"`) {
 		t.Error(err)
 	}
 }
@@ -98,7 +98,7 @@ func TestCorrectionsKeepTheEnvironmentsThatTheyName(t *testing.T) {
 func TestTracesChooseTheNamespace(t *testing.T) {
 	for _, outline := range []string{servedIn("staging", "web"), "web server x 0+9 k8s.namespace.name=staging"} {
 		made, _ := imported(t, "", traces(20, outline), inNamespaces("prod/web staging/web"))
-		if systemNames(made) != "web" || !strings.Contains(fmt.Sprint(made.Choices), "takes staging,") {
+		if systemNames(made) != "web" || !strings.Contains(fmt.Sprint(made.Choices), `imported "staging",`) {
 			t.Errorf("%s: got %s and %v", outline, systemNames(made), made.Choices)
 		}
 	}

@@ -30,10 +30,10 @@ func TestTheLimitOnSystemsHoldsForAllSources(t *testing.T) {
 
 func TestAnImportThatFailsWithoutAFault(t *testing.T) {
 	for _, c := range []struct{ name, corrections, file, want string }{
-		{"billions of calls for a request", "", chain(40), "100% of the requests of users fail"},
-		{"too few traces for a fit", "systems.api.errors: 100%", traces(3, plainCall), "100% of the requests of users fail"},
-		{"a load of the corrections", "load.more: {calls: s0, open: 5/s, deadline: 1us}", chain(1), "100% of the requests of more fail"},
-		{"a rare load", "load.users.open: 1/h", chain(1), "users sent no request"},
+		{"billions of calls for a request", "", chain(40), `100% of the requests from "users" fail`},
+		{"too few traces for a fit", "systems.api.errors: 100%", traces(3, plainCall), `100% of the requests from "users" fail`},
+		{"a load of the corrections", "load.more: {calls: s0, open: 5/s, deadline: 1us}", chain(1), `100% of the requests from "more" fail`},
+		{"a rare load", "load.users.open: 1/h", chain(1), `"users" sent no request`},
 	} {
 		made, _ := imported(t, c.corrections, c.file)
 		if checked(t, made); !strings.Contains(fmt.Sprint(made.Warnings), c.want) {

@@ -53,9 +53,9 @@ spec: {hosts: [api-service], http: [{route: [{destination: {host: api-service}}]
 		systems.redis.replicas = 2
 		systems.jobs.service = guess(1ms)
 		systems.jobs.calls = {api: {deadline: 2s}}
-		In the traces, but in no manifest: pay-example.
-		In the manifests, but in no trace: jobs.
-		no trace shows, and these are left out: web to jobs.`)
+		In the traces, but in no manifest: "pay-example".
+		In the manifests, but in no trace: "jobs".
+		no trace shows: "web" to "jobs".`)
 	if again, _ := imported(t, "", files[2], files[1], files[0]); fmt.Sprint(again.Scenario, again.Notes) != fmt.Sprint(made.Scenario, made.Notes) {
 		t.Errorf("in another order:\n%s", again.Scenario)
 	}
@@ -63,7 +63,7 @@ spec: {hosts: [api-service], http: [{route: [{destination: {host: api-service}}]
 
 func TestACPULimitThatTheTimesWouldFill(t *testing.T) {
 	made, tree := imported(t, "", traces(30, "web server GET+/ 0+300"), deployment("web", 1, "resources: {limits: {cpu: 100m}}", ""))
-	wants(t, made, tree, "systems.web.cores = ~\nwould need 300% of its 0.1 cores")
+	wants(t, made, tree, "systems.web.cores = ~\nwould use 300% of its 0.1 cores")
 }
 
 func TestManifestsAlone(t *testing.T) {
@@ -75,7 +75,7 @@ func TestManifestsAlone(t *testing.T) {
 		systems.c.calls = ~
 		systems.b.machines = {zone-a: 2, zone-b: 1, zone-c: 1}
 		systems.c.machines = {zone-a: 2}
-		would close a circle are left out: c to b.`)
+		would form a dependency cycle: "c" to "b".`)
 }
 
 func TestCorrections(t *testing.T) {
@@ -89,7 +89,7 @@ func TestCorrections(t *testing.T) {
 		"systems.web.proxy: nginx":                                "systems.web.balancer = ~",
 		"systems.web.calls: ~":                                    "systems.web.calls = ~",
 		"systems.db: {replicas: 3, settings: {ttl: 40}}":          "systems.db = {kind: postgres, replicas: 3, settings: {ttl: 40}}",
-		"systems.web.endpoints.hom: {}":                           "add what the sources do not have: systems.web.endpoints.hom",
+		"systems.web.endpoints.hom: {}":                           "add entries that are not in the imported files: systems.web.endpoints.hom",
 		"lesson: |\n  Two\n  lines.\nexpect: [yield(users) > 1%]": "expect = [yield(users) > 1%]",
 	} {
 		made, tree := imported(t, corrections, otlp)
@@ -98,7 +98,7 @@ func TestCorrections(t *testing.T) {
 		}
 	}
 	for corrections, want := range map[string]string{
-		"systems:\n  web: {thredas: 8}": `known.yaml:2:9: unknown key "thredas"`, "systems:\n  weeb: {threads: 8}": `known.yaml:2:3: the sources have no systems.weeb; did you mean "web"?`,
+		"systems:\n  web: {thredas: 8}": `known.yaml:2:9: unknown key "thredas"`, "systems:\n  weeb: {threads: 8}": `known.yaml:2:3: the imported files have no systems.weeb; did you mean "web"?`,
 		"systems.db: ~": "the corrected scenario:", "[1]": "known.yaml:1:1",
 	} {
 		if _, err := tryImport(corrections, otlp); err == nil || !strings.Contains(err.Error(), want) {
@@ -129,13 +129,13 @@ func TestNamesThatDiffer(t *testing.T) {
 		systems.web.machines = 1
 		systems.web.deploy = {}
 		systems.db = {kind: postgres, replicas: 3, failover: false}
-		it is assumed that web is shop-web and db is shop-postgresql`)
+		assumes that "web" is "shop-web" and "db" is "shop-postgresql"`)
 }
 
 func TestEntriesOfManifests(t *testing.T) {
 	exposed := strings.Replace(deployment("admin", 1, "", ""), "spec: {selector", "spec: {type: NodePort, selector", 1)
 	made, tree := imported(t, "", exposed+deployment("web", 1, address("api"), "")+deployment("api", 1, "", "")+deployment("loadgenerator", 1, address("web"), "")+deployment("idle", 1, "", ""))
-	wants(t, made, tree, "load.users.calls = web\nload.admin-users.calls = admin\nNo load reaches idle,\nloadgenerator (load generator)")
+	wants(t, made, tree, "load.users.calls = web\nload.admin-users.calls = admin\nNo requests reach \"idle\",\n\"loadgenerator\" (load generator)")
 
 	made, _ = imported(t, "load.users.open: 2000/s", deployment("web", 1, "", ""))
 	if checked(t, made); !strings.Contains(fmt.Sprint(made.Warnings), "fail even without a fault") {
@@ -146,7 +146,7 @@ func TestEntriesOfManifests(t *testing.T) {
 func TestAnUnsureMatchHidesNoSinglePoint(t *testing.T) {
 	made, tree := imported(t, "", traces(30, "api@1 server GET+/ 0+9\n api@1 client SELECT 1+2 db.system=postgresql server.address=orders.rds.example.com"),
 		deployment("payments-api", 5, "", "")+deployment("keycloak-db", 2, "image: postgres:16", ""))
-	wants(t, made, tree, "systems.api.machines = 1\nsystems.orders.replicas = 1\nin no trace: keycloak-db")
+	wants(t, made, tree, "systems.api.machines = 1\nsystems.orders.replicas = 1\nin no trace: \"keycloak-db\"")
 }
 
 func TestAnUnsureMatchWithAnAutoscaler(t *testing.T) {

@@ -71,7 +71,7 @@ func TestOtherResources(t *testing.T) {
 			callsDB + "web.machines = 2"},
 		{"OpenShift", db + resource("apps.openshift.io/v1 DeploymentConfig web", "replicas: 2, strategy: {rollingParams: {maxSurge: 1}}, template: {"+pod+"}"),
 			callsDB + "web.deploy = {max-surge: 1}"},
-		{"a Route", podsOf{name: "api"}.String() + podsOf{name: "shop"}.String() + resource("route.openshift.io/v1 Route a", "to: {name: shop}"), "No load reaches api"},
+		{"a Route", podsOf{name: "api"}.String() + podsOf{name: "shop"}.String() + resource("route.openshift.io/v1 Route a", "to: {name: shop}"), `No requests reach "api"`},
 		{"an unread store", web + resource("example.com/v1 MariaDB orders", ""), "web.missing-calls = [MariaDB-orders]; 1 MariaDB of example.com"},
 		{"an unread workload", web + resource("example.com/v1 Thing a", "replicas: 2"), "web.missing-calls = [Thing-a]"},
 		{"harmless ones", web + resource("monitoring.coreos.com/v1 Prometheus a", "replicas: 2") + resource("postgresql.cnpg.io/v1 ScheduledBackup a", "") +

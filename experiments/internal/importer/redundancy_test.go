@@ -38,7 +38,7 @@ func TestKafkasOnlyControllerFailsWithItsBroker(t *testing.T) {
 	combined := webCalling("bus") + kafka("bus", "broker,controller", "bus-0.bus", 3)
 	dedicated := webCalling("bus") + kafka("bus", "broker", "bus-1", 3) + kafka("bus-1", "controller", "bus-1", 1)
 	tryClusters(t, []clusterCase{
-		{"combined", combined, "bus.on = bus-nodes; bus.controllers = 1; no partition can get a new leader"},
+		{"combined", combined, "bus.on = bus-nodes; bus.controllers = 1; no topic partition can elect a new leader"},
 		{"dedicated", dedicated, "bus.on = ~; bus.brokers = 3; bus.controllers = 1; bus-1 = ~; web.missing-calls = ~"},
 	})
 	for manifests, want := range map[string]string{combined: "yield(users) = 0%", dedicated: "yield(users) = 100%"} {

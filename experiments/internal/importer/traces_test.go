@@ -78,7 +78,7 @@ var traceCases = map[string]struct{ otlp, want string }{
 		10 spans have no parent`},
 	"callers that are not traced": {traces(30, "?"+strings.TrimSpace(plainCall)), `
 		load.users.open = 1/s
-		They count as load`},
+		They count as external traffic`},
 	"sidecars": {traces(10, `
 		web.shop server in 0+30 component=proxy
 		 web server GET+/home 1+28
@@ -109,7 +109,7 @@ var traceCases = map[string]struct{ otlp, want string }{
 	"health checks are no users": {traces(10, plainCall, "web server GET+/healthz 0+1", "api server GET+/actuator/health/liveness 0+1", "api server grpc.health.v1.Health/Check 0+1"), `
 		systems.web.endpoints = ~
 		load.api-users = ~
-		/actuator/health/liveness, /grpc.health.v1.Health/Check, /healthz are taken for probes`},
+		/actuator/health/liveness, /grpc.health.v1.Health/Check, /healthz are treated as health checks`},
 	"requests that only look like them": {traces(10, "web server GET+/health/records 0+1", "web server POST+/ping 0+1", "web server GET+/status 0+3\n api server x 1+1"),
 		"load.users.asks = {health-records: 34%, ping: 33%, status: 33%}"},
 	"one query for a batch is needed by each message": {traces(30, `
@@ -120,15 +120,15 @@ var traceCases = map[string]struct{ otlp, want string }{
 	"a fallback": {traces(10, plainCall, plainCall, failing("")+"\n web client GET 17+12\n  spare server GET+/list 18+10"), "systems.web.calls = {api: {fallback: spare}}"},
 	"a fallback to a store": {traces(10, plainCall, failing("")+"\n web client SELECT 17+12 db.system=mysql"), `
 		systems.web.calls = {api: {fallback: mysql}}
-		takes no time here, but 10ms in the traces`},
+		has no query time in the scenario, but takes 10ms in the traces`},
 	"a call after a loop with failures is no fallback": {traces(1, loop("fail", "")+"\n web client GET 27+2\n  pay server x 27+1"), "systems.web.calls.pay = {}\nsystems.web.calls.api.fallback = ~"},
 	"a fallback of two calls": {traces(10, plainCall, failing("")+"\n web client GET 17+4\n  x server x 18+2\n web client GET 22+4\n  y server y 23+2"), `
 		systems.web.calls.api = {}
-		No fallback can say that`},
+		key cannot express this case`},
 	"only some failures are retried": {traces(10, plainCall, failing(""), failing("")+"\n web client GET 17+12\n  api server GET+/list 18+10"),
 		"systems.web.calls = {api: {optional: true, retry: {times: 1, backoff: none}}}"},
 	"workers on two hosts":                {traces(10, "web@1@a@p server x 0+5", "web@2@a@p server x 0+5", "web@3@a@q server x 0+5", "web@4@a@q server x 0+5"), "systems.web.machines = {a: guess(2)}"},
-	"the last traces of each service":     {traces(200, "slow server x 0+5") + burst(100), "load.users.open = 100/s\nThe traces of fast cover only"},
+	"the last traces of each service":     {traces(200, "slow server x 0+5") + burst(100), "load.users.open = 100/s\nThe traces of \"fast\" cover only"},
 	"a failure that is answered with 401": {traces(10, plainCall, failing("http.response.status_code=401")), "systems.web.calls = {api: {}}"},
 	"a sampler that keeps few successes": {traces(10, append(slices.Repeat([]string{"web server GET+/ 0+5 state=ot=th:0 fail"}, 32), "web server GET+/ 0+5 state=ot=th:ff")...),
 		"systems.web.errors = 9%"},
@@ -153,7 +153,7 @@ var traceCases = map[string]struct{ otlp, want string }{
 		systems.web.errors = ~`},
 	"a sampler that keeps all failures": {traces(100, "web server GET+/ 0+5 state=ot=th:e", "web server GET+/ 0+5 state=ot=th:0 fail"), `
 		systems.web.errors = 11.5%
-		the sampler has preferred`},
+		to correct for oversampling`},
 	"hosts that begin alike": {traces(10, `
 		web server GET+/home 0+30
 		 web client GET 1+2 db.system=redis server.address=master.carts.example
@@ -176,7 +176,7 @@ var traceCases = map[string]struct{ otlp, want string }{
 		    a server GET+/x 8+5`), `
 		systems.a.endpoints.x.calls = {b: {do: y}}
 		systems.b.endpoints.y.calls = {a: {do: x-again}}
-		The circle ends at a copy`},
+		a copy of that endpoint that makes no calls`},
 }
 
 func TestWhatTracesGive(t *testing.T) {
@@ -253,7 +253,7 @@ func TestNamesOfThingsAreNoEndpoints(t *testing.T) {
 		outlines = append(outlines, "web server GET 0+5 url.path=/people/"+word+"/orders", "web server GET 0+5 url.path=/"+word+"s", "web server GET 0+5 url.path=/"+word+"z")
 	}
 	made, tree := imported(t, "", traces(1, outlines...))
-	wants(t, made, tree, "web has more than 20 endpoints")
+	wants(t, made, tree, `"web" has more than 20 endpoints`)
 	endpoints := tree.Get("systems").Get("web").Get("endpoints")
 	if len(endpoints.Entries) != 21 || endpoints.Get("people-orders") == nil || endpoints.Get("other") == nil || strings.Contains(made.Scenario, "people-ann") {
 		t.Error(made.Scenario)
@@ -308,7 +308,7 @@ func TestInputBeyondTheLimits(t *testing.T) {
 	}
 	for otlp, want := range map[string]string{
 		chain(3, 3): "form a cycle", chain(1, 1): "form a cycle", chain(10_002, 0): "more than 10000 ancestors",
-		traces(1, many...): "more than 500 services", `{"resourceSpans":[]}`: "no span and no workload",
+		traces(1, many...): "more than 500 services", `{"resourceSpans":[]}`: "no spans and no services",
 	} {
 		if _, err := tryImport("", otlp); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

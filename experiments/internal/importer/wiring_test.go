@@ -28,7 +28,7 @@ var wirings = []struct{ name, services, edges, want string }{
 		prepare: {image: a, depends_on: [db]}
 		console: {image: adminer, ports: ["82:80"], depends_on: [db]}
 		db: {image: postgres, ports: ["5432:5432"]}`,
-		"api>db edge>api", "load.users.calls = edge\nload.api-users = ~\nsystems.edge.missing-calls = ~\nconsole (admin tool) and prepare (job)"},
+		"api>db edge>api", "load.users.calls = edge\nload.api-users = ~\nsystems.edge.missing-calls = ~\n\"console\" (admin tool) and \"prepare\" (job)"},
 	{"a store behind a migration", `
 		web: {image: a, ports: ["80:80"], depends_on: [migrate]}
 		migrate: {image: a, depends_on: [db]}
@@ -58,7 +58,7 @@ var wirings = []struct{ name, services, edges, want string }{
 	{"a mail catcher without senders", `
 		web: {image: a, ports: ["80:80"]}
 		mail: {image: mailhog/mailhog, ports: ["8025:8025"]}`,
-		"", "load.mail-users = ~\nsystems.web.missing-calls = ~\nmail (admin tool)"},
+		"", "load.mail-users = ~\nsystems.web.missing-calls = ~\n\"mail\" (admin tool)"},
 	{"a service with the name of a tool", `
 		web: {image: a, ports: ["80:80"], environment: {CATALOG_URL: "http://flower"}}
 		flower: {image: florist/flower}`,
