@@ -50,9 +50,10 @@ func (t *tallies) means() (healthy, during tally) {
 	return mean(0, stepsBefore-1), mean(stepsBefore, stepsDuring)
 }
 
-// steady tells whether the harm is in proportion to the length of the fault. That of a failover
-// is not, and neither is that of a collapse.
-func (t *tallies) steady() bool {
+// proportional reports whether the impact is proportional to the length of the fault. A steady state
+// (judge.Look) does not imply that: a quick failover costs the same however long the fault lasts,
+// and an overload collapse outlasts the fault.
+func (t *tallies) proportional() bool {
 	const transient = 0.1 // of the harm, by which its onset and its end may move a step
 	healthy, during := t.means()
 	margin := transient * during.share()

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
 
@@ -93,7 +95,7 @@ func schedules(file *experiments.File, variant *experiments.Scenario) (all []Yea
 		f := &p.Scenario.Faults[0]
 		length, ends := f.Length()
 		recurs := f.Every != nil && f.Until == 0 && ends && length < f.Every.Mean()
-		movesOn := f.Target.Each || f.Target.Rolling || strings.Contains(f.Target.Text, "random(")
+		movesOn := f.Target.Each || f.Target.Rolling || slices.ContainsFunc(f.Target.Groups, modes.Draws)
 		isOtherAxis := func(s experiments.Setting) bool {
 			return s.Path != "faults."+f.Name+".every" && s.Path != "faults."+f.Name+".for"
 		}
@@ -176,34 +178,44 @@ func (y *Year) measure(trial *experiments.Scenario, seed uint64, progress func(d
 			stale[i] = talliesOf(trial.Series[1], seen)
 		}
 	}
-	if !failed.steady() || !stale.steady() {
+	if !failed.proportional() || !stale.proportional() {
 		return YearVariant{}, errUnsteady
 	}
 	return YearVariant{trial.Name, failed.harm(y.Schedules), stale.harm(y.Schedules)}, nil
 }
 
-// run makes one trial. Halfway through the fault it asks the system what can still happen, because
-// a failover or an expiry that is due after the trial would look like steady harm.
+// run makes one trial. The system must be in a steady state halfway through the fault, because a
+// failover or an expiry that is due after the trial would not show in the counts of requests.
 func (y *Year) run(trial *experiments.Scenario, o sim.Options) (*experiments.Observation, error) {
-	w, fault, system := trial.Start(o), &trial.Faults[0], trial.Systems[0].Name
+	w, fault := trial.Start(o), &trial.Faults[0]
 	defer w.Engine.Close()
-	halfway := fault.At.Add(fault.For / 2)
-	if err := w.Engine.Run(halfway); err != nil {
+	if err := w.Engine.Run(fault.At.Add(fault.For / 2)); err != nil {
 		return nil, err
 	}
-	for _, outlook := range w.Outlooks(fault.At) {
-		for _, s := range y.Schedules {
-			end := fault.At + s.For.time()
-			reacts := outlook.Until > min(halfway, end) || outlook.Erratic || outlook.Metered
-			expires := outlook.ExpiresTo > halfway && outlook.ExpiresFrom < end
-			pilesUp := outlook.Waiting > 0 || outlook.Backlog > 0 && trial.Store(system) == "" // a store catches up behind its answers
-			if reacts || expires || pilesUp {
-				return nil, errUnsteady
-			}
-		}
+	ahead := judge.Look(w, fault.At, fault)
+	isSteady := ahead.Pending(judge.Silent, judge.Counting, judge.Reacting).Cause == judge.Settled
+	if !isSteady || !y.canExtrapolate(trial, ahead) {
+		return nil, errUnsteady
 	}
 	if err := w.Engine.Run(trial.Window.End()); err != nil {
 		return nil, err
 	}
 	return w.Observe(), nil
+}
+
+// canExtrapolate reports whether the steady state of a trial also holds for faults as long as those
+// of the schedules. Such a fault must end after the system has reacted, and before anything expires.
+func (y *Year) canExtrapolate(trial *experiments.Scenario, ahead judge.Prospect) bool {
+	expires := ahead.Pending(judge.Expiring).Cause != judge.Settled
+	for _, s := range y.Schedules {
+		end := trial.Faults[0].At + s.For.time()
+		expiresDuringFault := expires && ahead.ExpiresFrom < end
+		if end < ahead.Until || expiresDuringFault {
+			return false
+		}
+	}
+	isStore := trial.Store(trial.Systems[0].Name) != "" // its backlog is asynchronous, and delays no response
+	pilesUp := ahead.Waiting > 0 || ahead.Backlog > 0 && !isStore
+	mayReactLater := ahead.Erratic || ahead.Metered
+	return !pilesUp && !mayReactLater
 }

@@ -74,6 +74,8 @@ func TestAYearThatArithmeticCannotGiveIsRefused(t *testing.T) {
 		"no fault":           {[]string{"faults:", "#"}, errNoSchedule},
 		"two faults":         {[]string{"faults: {", "faults: {other: {crash: web, at: 1s, for: 1s}, "}, errNoSchedule},
 		"random target":      {[]string{"crash: web", "crash: random(1)"}, errNoSchedule},
+		"random minority":    {[]string{"machines: 1", "machines: 3", "crash: web", "crash: minority(web)"}, errNoSchedule},
+		"partly random":      {[]string{"machines: 1", "machines: 3", "crash: web", "crash: web.1+random(1)"}, errNoSchedule},
 		"another axis":       {[]string{"measure:", "study: {axes: {systems.web.machines: [1, 2]}}\nmeasure:"}, errNoSchedule},
 		"load ends":          {[]string{"open:", "to: 10s, open:"}, errNoSchedule},
 		"two systems":        {[]string{"systems: {", "systems: {db: {kind: service}, "}, errNoSchedule},
@@ -94,7 +96,7 @@ func TestAYearThatArithmeticCannotGiveIsRefused(t *testing.T) {
 	}
 }
 
-func TestHarmThatOutlastsItsFaultIsNotSteady(t *testing.T) {
+func TestHarmThatOutlastsItsFaultIsNotProportional(t *testing.T) {
 	var collapse tallies
 	for i := range collapse {
 		for step := range steps {
@@ -103,8 +105,8 @@ func TestHarmThatOutlastsItsFaultIsNotSteady(t *testing.T) {
 			}
 		}
 	}
-	if collapse.steady() {
-		t.Error("a collapse counts as steady")
+	if collapse.proportional() {
+		t.Error("a collapse counts as proportional")
 	}
 }
 
