@@ -9,7 +9,14 @@ const depthPerPixel = 0.22; // of distance, so that longer arcs pass below short
 const laneWidth = 7; // between the middle and each of the two directions
 const farApart = 450; // arcs of this length begin in the middle of their boxes
 const beforeWall = 14; // so that the cross of a lost message can be seen
-const samples = 64;
+const samples = 64; // straight segments that approximate an arc
+const inwardMax = 0.45; // of a box's width, from its middle: the shortest arcs begin just inside its edge
+const controlDepth = 1.2; // of an arc's depth; a curve goes 3/4 of the way to its control points, so a tenth stays free
+const fanOutMax = 1 / 3; // of a box's width, from its middle: how far arcs between rows spread out
+
+// How far a lost message gets, as a share of its arc.
+const halfway = 0.5;
+const beforeDownMachine = 0.85;
 
 /** @param {DOMRect} box */
 const middle = (box) => box.x + box.width / 2;
@@ -31,12 +38,12 @@ export function arcBetween(from, to) {
  */
 function below(a, b, floor) {
   const distance = middle(b) - middle(a);
-  const inward = 0.45 * Math.sign(distance) * Math.max(0, 1 - Math.abs(distance) / farApart);
+  const inward = inwardMax * Math.sign(distance) * Math.max(0, 1 - Math.abs(distance) / farApart);
   const [x1, x2] = [middle(a) + inward * a.width, middle(b) - inward * b.width];
   const bottom = Math.max(a.bottom, b.bottom);
   const room = Math.max(1, floor - bottom - depthMin);
   const depth = depthMin + room * Math.tanh((depthPerPixel * Math.abs(distance)) / room);
-  const y = bottom + 1.2 * depth; // a curve goes three quarters of the way to its control points
+  const y = bottom + controlDepth * depth;
   return [{ x: x1, y: a.bottom + clearance }, { x: x1, y }, { x: x2, y }, { x: x2, y: b.bottom + clearance }];
 }
 
@@ -49,7 +56,7 @@ function across(a, b) {
   const lane = isDown ? -laneWidth : laneWidth;
   const [y1, y2] = isDown ? [a.bottom + clearance, b.top - clearance] : [a.top - clearance, b.bottom + clearance];
   const lean = Math.tanh((middle(b) - middle(a)) / (a.width + b.width)); // so that the arcs of one box fan out
-  const [x1, x2] = [middle(a) + (lean * a.width) / 3 + lane, middle(b) - (lean * b.width) / 3 + lane];
+  const [x1, x2] = [middle(a) + fanOutMax * lean * a.width + lane, middle(b) - fanOutMax * lean * b.width + lane];
   const y = (y1 + y2) / 2 + laneWidth * lean;
   return [{ x: x1, y: y1 }, { x: x1 + lane, y }, { x: x2 + lane, y }, { x: x2, y: y2 }];
 }
@@ -71,8 +78,8 @@ export const pointsUpTo = (arc, way) => Array.from({ length: samples + 1 }, (_, 
  */
 export function wayOfLoss(arc, from, to) {
   const site = from.closest(".site.severed");
-  if (!site || site.contains(to)) return to.matches(".down") ? 0.85 : 0.5;
+  if (!site || site.contains(to)) return to.matches(".down") ? beforeDownMachine : halfway;
   const { left, right, top, bottom } = site.getBoundingClientRect();
   const outside = pointsUpTo(arc, 1).findIndex(({ x, y }) => x < left + beforeWall || x > right - beforeWall || y < top || y > bottom + depthMin);
-  return outside <= 0 ? 0.5 : outside / samples;
+  return outside <= 0 ? halfway : outside / samples;
 }
