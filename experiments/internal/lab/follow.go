@@ -144,7 +144,8 @@ func (p *pane) parties(view Move) map[nodes.ID]Party {
 	return all
 }
 
-// tracker records the messages of one cause.
+// tracker records the messages of one cause while the run plays, so that scenes can be drawn between
+// them. trace.Follow cannot do that: it builds call trees from the log of a finished run.
 type tracker struct {
 	pane     *pane
 	cause    sim.Cause
