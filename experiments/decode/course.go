@@ -3,6 +3,8 @@ package decode
 import (
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/nodes/ask"
+	"nines/sim/words"
 )
 
 // courseKeys are the parts that make a scenario a lesson for a class.
@@ -16,7 +18,7 @@ func (d *decoder) course(tree *document.Node, asWritten bool) *document.Node {
 	var labels, question, tour, challenge document.Reader
 	course.ReadLabels(&labels, tree)
 	course.ReadQuestion(&question, tree)
-	course.ReadTour(&tour, tree, d.eventNames())
+	course.ReadTour(&tour, tree, d.eventNames(), d.verbNames())
 	course.ReadChallenge(&challenge, tree)
 	settle := func(key string, err error) {
 		if asWritten {
@@ -34,4 +36,16 @@ func (d *decoder) course(tree *document.Node, asWritten bool) *document.Node {
 		d.strayLabels = warnings
 	}
 	return tree
+}
+
+// verbNames returns the operations of all kinds, not only of those in the scenario, so that a
+// student who changes the kind of a system gets no error from the lesson's tour.
+func (d *decoder) verbNames() []string {
+	names := []string{ask.Read.Name, ask.Write.Name} // a system without a store accepts these
+	for _, kind := range d.registry.Systems {
+		for _, verb := range kind.Verbs {
+			names = words.Once(names, verb.Name)
+		}
+	}
+	return names
 }

@@ -41,6 +41,7 @@ func TestMistakesInAQuestionOrChallengeHaveTheirPlace(t *testing.T) {
 		{"5}}\n", "5}}\ntour: [{at: end, say: Now., open: db}]", `there is no system "db"`},
 		{"5}}\n", "5}}\ntour: [{at: opened, say: Now., variant: bigg}]", `did you mean "big"`},
 		{"5}}\n", "5}}\ntour: [{at: start, say: Now., after: 3}]", "13:38: "},
+		{"5}}\n", "5}}\ntour: [{at: start, say: Now., follow: {load: users, verb: wrte}}]", `13:59: there is no operation "wrte"; did you mean "write"`},
 		{"5}}\n", "5}}\nlabels: {fault: {down: crash}}", `did you mean "faults"`},
 		{"5}}\n", "5}}\nlabels: {faults: [crash]}", "13:18: expected a map"},
 		{"variant: plain", "variant: plan", "9:12: "},

@@ -45,13 +45,16 @@ func (w *writtenFollow) Params() []param.Param {
 	}
 }
 
-func readFollow(r *document.Reader, n *document.Node, loads []string) *Follow {
+func readFollow(r *document.Reader, n *document.Node, loads, verbs []string) *Follow {
 	if n == nil {
 		return nil
 	}
 	w := new(writtenFollow)
 	(&param.Reader{Reader: r}).ReadMap(n, w.Params(), "follow")
 	f := &Follow{Load: among(r, w.load, "load", loads), Verb: r.Name(w.verb), Then: r.Duration(w.then)}
+	if f.Verb != "" && verbs != nil {
+		among(r, w.verb, "operation", verbs)
+	}
 	f.Outcome = Outcome(among(r, w.outcome, "outcome", []string{string(OK), string(Failed), string(Stale)}))
 	if w.key != nil {
 		f.Key = new(uint64(r.Int(w.key, 0, math.MaxInt64)))

@@ -51,11 +51,11 @@ func (w *writtenMoment) Params() []param.Param {
 }
 
 // TourOf returns the tour in the tree of a decoded scenario.
-func TourOf(tree *document.Node) []Moment { return ReadTour(new(document.Reader), tree, nil) }
+func TourOf(tree *document.Node) []Moment { return ReadTour(new(document.Reader), tree, nil, nil) }
 
-// ReadTour reads the tour of a scenario. events are the names that kinds know; nil: any name
-// is taken. It returns nil if there is no tour, or if it has reported an error.
-func ReadTour(r *document.Reader, tree *document.Node, events []string) (tour []Moment) {
+// ReadTour reads the tour of a scenario. events and verbs are the names that kinds know; nil accepts
+// any name. It returns nil if there is no tour, or if it has reported an error.
+func ReadTour(r *document.Reader, tree *document.Node, events, verbs []string) (tour []Moment) {
 	before, items := r.Reports(), r.List(tree.Get("tour"))
 	if len(items) > momentsMax {
 		r.Errorf(tree.Get("tour"), "%d moments are too many: at most %d", len(items), momentsMax)
@@ -67,7 +67,7 @@ func ReadTour(r *document.Reader, tree *document.Node, events []string) (tour []
 		m := Moment{Shift: r.Duration(w.after) - r.Duration(w.before), Say: sentence(r, w.say)}
 		m.readAt(r, w.at, added(tree, "faults"), events)
 		m.Variant, m.Open = among(r, w.variant, "variant", Keys(At(tree, "study.variants"))), among(r, w.open, "system", added(tree, "systems"))
-		m.Follow = readFollow(r, w.follow, added(tree, "load"))
+		m.Follow = readFollow(r, w.follow, added(tree, "load"), verbs)
 		points := []*document.Node{w.point}
 		if w.point == nil || w.point.Kind == document.List {
 			points = r.List(w.point)
