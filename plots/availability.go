@@ -12,7 +12,8 @@ type Availability struct {
 	Curve
 	Downtime    string       // names the other side
 	Annotations []Annotation // one for each line
-	// Names replace the legend's own entries: "goal", "reference" and "with what was never seen".
+	// Names replace the legend's own entries: "goal", "reference" and "with unobserved failures".
+	// The last is also replaced under its former name, "with what was never seen".
 	Names map[string]string
 	// UnseenInTable leaves the bounds with what was never seen out of the picture.
 	UnseenInTable bool
@@ -133,9 +134,9 @@ func (a Availability) entries() (all []keyEntry) {
 	if slices.ContainsFunc(a.Annotations, func(n Annotation) bool { return slices.ContainsFunc(n.Reference, drawable) }) {
 		add(cmp.Or(a.Names["reference"], "reference"), dashed, nil)
 	}
-	const unseen = "with what was never seen"
+	const unseen, formerly = "with unobserved failures", "with what was never seen"
 	if !a.UnseenInTable {
-		add(cmp.Or(a.Names[unseen], unseen), dotted, lineStyle.boundMarker)
+		add(cmp.Or(a.Names[unseen], a.Names[formerly], unseen), dotted, lineStyle.boundMarker)
 	}
 	return all
 }
@@ -236,7 +237,7 @@ func (d *availabilityDraw) band(i int, more Annotation) {
 		switch {
 		case y.Value == 0:
 			s.y.low = d.Y.orInfinite(cmp.Or(y.High, more.Unseen[k]), 1)
-			d.note("An arrow without a filled marker: no failure was seen.")
+			d.note("An arrow without a filled marker: no failure was observed.")
 		case s.y.isOpen():
 			s.y.low, top = d.Y.coordinate(y.High), max(top, d.place(i, s).y-3*arrowLength)
 			d.note(d.Y.openEnds())

@@ -50,7 +50,7 @@ func TestUnseenOnlyInTheTable(t *testing.T) {
 	drawn := yearly(Axis{}, 1, 1e-4, 1e-6)
 	listed := drawn
 	listed.UnseenInTable = true
-	for _, ofBounds := range []string{"never seen", "3.7 days"} {
+	for _, ofBounds := range []string{"unobserved failures", "3.7 days"} {
 		if strings.Contains(saying(listed), ofBounds) || !strings.Contains(saying(drawn), ofBounds) {
 			t.Errorf("%q: %s", ofBounds, saying(listed))
 		}

@@ -13,6 +13,8 @@ type Bars struct {
 	Provenance Provenance
 	Axis       Axis // of the values; linear, and always from 0
 	Rows       []Row
+	// Names replace the names of Rows in the picture, but not in the table.
+	Names map[string]string
 }
 
 // Row is one category. Its value is missing if it is not a number or beyond

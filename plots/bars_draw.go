@@ -61,7 +61,7 @@ func (b Bars) compose(width float64) *sheet {
 	var bars []bar
 	var values []Estimate
 	for _, r := range b.Rows {
-		bars, values = append(bars, b.Axis.bar(r.Name, r.Value, b.Provenance)), append(values, r.Value)
+		bars, values = append(bars, b.Axis.bar(cmp.Or(b.Names[r.Name], r.Name), r.Value, b.Provenance)), append(values, r.Value)
 	}
 	if !p.standing(b.Axis, bars) {
 		p.lying(b.Axis, bars, bar{})

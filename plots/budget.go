@@ -95,7 +95,7 @@ func (b Budget) labels() (limit bar, label func(float64) string) {
 
 // budgetLine draws a limit across lying bars, with its value above the frame.
 func (p *page) budgetLine(f frame, x scale, limit bar) {
-	at, words := x.at(limit.at), "budget: "+limit.words
+	at, words := x.at(limit.at), "error budget: "+limit.words
 	p.add(path{points: []point{{at, f.top}, {at, f.bottom}}, stroke: ink, width: 1.2, dashes: dashes[1]})
 	p.write(named, words, min(at, p.right()-named.room(words)/2), f.top-4, 0.5)
 }

@@ -1,6 +1,9 @@
 package plots
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Heatmap sorts the combinations of two settings into a few classes. They differ in lightness,
 // so that they stay apart in grey.
@@ -14,6 +17,8 @@ type Heatmap struct {
 	Classes [4]string // the darkest first
 	Measure string    // what the values are; only the table says it
 	Cells   []Cell    // a combination without one is struck out
+	// Legend replaces the names of Classes in the picture, but not in the table.
+	Legend [4]string
 }
 
 // Cell is one combination of a Heatmap.
@@ -44,7 +49,7 @@ func (h Heatmap) compose(width float64) *sheet {
 	p := newPage(h.Title, width)
 	var entries []keyEntry
 	for class, name := range h.Classes {
-		entries = append(entries, keyEntry{name, func(p *page, at point) { p.add(tile(class, at, keyWidth, 9)) }})
+		entries = append(entries, keyEntry{cmp.Or(h.Legend[class], name), func(p *page, at point) { p.add(tile(class, at, keyWidth, 9)) }})
 	}
 	p.key(entries)
 	p.paragraph(headed, h.Y.Label)

@@ -70,7 +70,10 @@ func (p *picture) tasks(s sheet, e experiments.Expression, runs []firstRun) {
 			counted(r.All, "task"), counted(r.Machines, "machine"), sim.FormatDuration(panel.End().Round(time.Millisecond)))}, ": "))
 	}
 	renameAll(p, figure.Phases, func(phase *string) *string { return phase })
-	s.title = joined([]string{"Tasks", e.Args["system"]}, " of ") + " over time"
+	s.title = "Tasks over time"
+	if system := e.Args["system"]; system != "" {
+		s.title = fmt.Sprintf("Tasks of %q over time", system)
+	}
 	s.caption = append(s.caption, "A bar is one attempt at a task, and the dashed line is the end of the last one.")
 	s.caption = append(s.caption, notes(runs, tasksLeftOut)...)
 	figure.Title, figure.Caption, figure.Provenance = p.heading(s)

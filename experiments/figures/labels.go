@@ -107,6 +107,15 @@ func short(measures []experiments.Expression) (names []string) {
 	return names
 }
 
+// titleNames is like short, but calls the measure yield by its common name.
+func titleNames(measures []experiments.Expression) []string {
+	names := short(measures)
+	if i := slices.Index(names, "yield"); i >= 0 {
+		names[i] = "availability"
+	}
+	return names
+}
+
 // headline begins a title with some measures.
 func headline(measures []experiments.Expression) string {
 	text := strings.Join(short(measures), ", ")

@@ -191,7 +191,7 @@ study: {replications: 1, variants: {short: {}, also: {}, none: {faults.cut.for: 
 figures: [{kind: timeline, y: yield}]
 `, run.Options{})
 	p.draw()
-	if len(p.drawn) != 2 || p.drawn[0].Title != "Yield over time: short, also" || p.drawn[1].Title != "Yield over time: none" {
+	if len(p.drawn) != 2 || p.drawn[0].Title != "Availability over time: short, also" || p.drawn[1].Title != "Availability over time: none" {
 		t.Fatalf("drawn are %v", p.drawn)
 	}
 	struck, spared := p.drawn[0].Figure.(plots.Timeline), p.drawn[1].Figure.(plots.Timeline)

@@ -158,7 +158,7 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 	for _, s := range series {
 		measures = append(measures, s.Expression)
 	}
-	s := sheet{facet: f, what: short(measures), title: words.Capital(strings.Join(short(measures), ", ")) + " over time" + p.byAxis()}
+	s := sheet{facet: f, what: short(measures), title: words.Capital(strings.Join(titleNames(measures), ", ")) + " over time" + p.byAxis()}
 	all := p.tracks(f, series)
 	if len(all) == 0 {
 		return

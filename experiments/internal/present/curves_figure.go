@@ -287,6 +287,7 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		cell.Class, _ = slices.BinarySearch(classes, e.Value)
 		if p.Goal > 0 {
 			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
+			f.Legend = standingLegend
 			for _, r := range p.Rules {
 				caption = words.Once(caption, "The verdicts include the expectation "+r.Text+".")
 			}

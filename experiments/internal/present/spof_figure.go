@@ -1,6 +1,7 @@
 package present
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -10,6 +11,14 @@ import (
 	"nines/plots"
 )
 
+// drawnOutcomes maps the outcomes in losses.csv to the words that the figure shows.
+var drawnOutcomes = map[string]string{
+	string(spof.Stops):    "lasting outage",
+	string(spof.Degrades): "lasting errors",
+	"can collapse":        "risk of collapse",
+	"not judged":          "not evaluated",
+}
+
 // Figure draws a bar for each failure in the table. The row names also go into a CSV file, so they must
 // stay stable.
 func (w *Weaknesses) Figure() figures.Drawn {
@@ -18,15 +27,21 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roughly(w.Horizon) + " after the loss, %", High: 100},
 		Caption: fmt.Sprintf("The worst %d of %d failures, each compared with a fault-free run of the same requests. Losing all machines of a system at once does not count as a single point of failure.",
 			len(shown), len(w.Losses)),
-		Provenance: plots.Provenance{Method: "95 % intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
+		Provenance: plots.Provenance{Method: "95 % confidence intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
 	}
 	if len(w.Baselines) > 0 {
 		f.Caption += " Each bar shows the worst-affected workload."
 	}
+	f.Names = make(map[string]string)
+	addRow := func(l *spof.Loss, outcome string, lost plots.Estimate) {
+		prefix := lossLabel(l) + ": "
+		f.Rows = append(f.Rows, plots.Row{Name: prefix + outcome, Value: lost})
+		f.Names[prefix+outcome] = prefix + cmp.Or(drawnOutcomes[outcome], outcome)
+	}
 	for _, l := range shown {
 		h := plots.Estimate{Value: 100 * float64(l.Cost().Value), Low: 100 * float64(l.Cost().Low), High: 100 * float64(l.Cost().High), N: int(l.Runs)}
 		if l.Outcome == spof.Unjudged {
-			f.Rows = append(f.Rows, plots.Row{Name: lossLabel(l) + ": not judged", Value: plots.Estimate{Value: math.NaN()}})
+			addRow(l, "not judged", plots.Estimate{Value: math.NaN()})
 			continue
 		}
 		says := string(l.Outcome)
@@ -35,7 +50,7 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		} else if l.MayFlap {
 			says = "may flap"
 		}
-		f.Rows = append(f.Rows, plots.Row{Name: lossLabel(l) + ": " + says, Value: h})
+		addRow(l, says, h)
 		f.Provenance.N = max(f.Provenance.N, int(l.Runs))
 	}
 	if shown == nil {
