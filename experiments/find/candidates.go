@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -288,6 +289,19 @@ func (c *Candidate) String() string {
 	parts := c.Labels()
 	for i, s := range c.Settings {
 		parts[i] = strings.TrimPrefix(parts[i]+"="+s.Text, "variant=")
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Quoted is like String, with the name of the variant in quotes, for use in a sentence.
+func (c *Candidate) Quoted() string {
+	parts := c.Labels()
+	for i, s := range c.Settings {
+		if parts[i] == "variant" {
+			parts[i] = strconv.Quote(s.Text)
+		} else {
+			parts[i] += "=" + s.Text
+		}
 	}
 	return strings.Join(parts, ", ")
 }

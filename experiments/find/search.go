@@ -325,7 +325,7 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 		c.uncounted = joinCaveats(c.uncounted, e.caveat)
 		collapse = cmp.Or(collapse, e.collapse)
 	}
-	c.setCollapse(collapse, c.String())
+	c.setCollapse(collapse, c.Quoted())
 	return nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -252,6 +253,6 @@ func (p *Page) draw(t *trace.Trace, v trace.Violation) error {
 		return err
 	}
 	title := fmt.Sprintf("Why this run violates %s: the operations of the counterexample, and all messages that they caused.", v.Rule)
-	p.Diagram = &Diagram{Script: plots.SpaceTimeScript, Figure: Figure{Title: title, Alt: "Space-time diagram. " + v.Reason, SVG: b.String()}}
+	p.Diagram = &Diagram{Script: plots.SpaceTimeScript, Figure: Figure{Title: title, Alt: "Space-time diagram. " + judge.DisplayReason(v.Reason), SVG: b.String()}}
 	return nil
 }

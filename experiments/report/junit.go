@@ -7,6 +7,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"nines/experiments/internal/verdicts/judge"
 )
 
 // The elements of a JUnit report, as far as programs that read one agree on
@@ -135,7 +137,7 @@ func junitText(x Expectation, verdicts []Verdict) string {
 	text := fmt.Sprintf("\nexpected  %s\nfound     %s\n", x.Text, x.Found)
 	for _, verdict := range verdicts {
 		if w := verdict.Witness; verdict.Check == x.Text && w != nil {
-			text += fmt.Sprintf("\nin run %d: %s\n%s\n", w.Replication, w.Reason, strings.Join(w.Operations, "\n"))
+			text += fmt.Sprintf("\nin run %d: %s\n%s\n", w.Replication, judge.DisplayReason(w.Reason), strings.Join(w.Operations, "\n"))
 		}
 	}
 	return text

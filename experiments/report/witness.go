@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -58,11 +59,14 @@ func reasons(r *run.Result, verdict experiments.Verdict) (all []string) {
 			}
 			what := "not " + m.Expression.Text
 			if verdict == experiments.Undecided {
-				what = strings.TrimPrefix(v.Name()+": "+m.Expression.Text+" is undecided", ": ")
+				what = m.Expression.Text + " is undecided"
+				if v.Name() != "" {
+					what = fmt.Sprintf("%q: %s", v.Name(), what)
+				}
 			} else if v.Name() != "" {
 				what = fmt.Sprintf("Variant %q violates %s", v.Name(), m.Expression.Text)
 			}
-			all = append(all, fmt.Sprintf("%s in run %d: %s.", what, runs[k].Replication, runs[k].Quantities[j].Reason))
+			all = append(all, fmt.Sprintf("%s in run %d: %s.", what, runs[k].Replication, judge.DisplayReason(runs[k].Quantities[j].Reason)))
 		}
 	}
 	return all
@@ -150,7 +154,7 @@ func (a *answer) story(e evidence) {
 	}
 	a.lines(t.Render())
 	if a.style.Verbose {
-		a.wrapped(e.Reason)
+		a.wrapped(judge.DisplayReason(e.Reason))
 		a.lines(strings.TrimRight(e.Witness.String(), "\n"))
 	}
 }
@@ -190,7 +194,7 @@ func (a *answer) transactions(e evidence) {
 		a.line("and %d more, which -v shows", more)
 	}
 	if arrows == nil {
-		a.wrapped(e.Reason)
+		a.wrapped(judge.DisplayReason(e.Reason))
 	} else {
 		a.wrapped(v.Anomaly + ":")
 		a.pairs(arrows[:min(len(arrows), len(shown))])

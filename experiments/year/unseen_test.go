@@ -189,7 +189,7 @@ func TestAKindWithoutAnOutlook(t *testing.T) {
 			t.Fatal(err)
 		}
 		r := study.Result(0.95)
-		if r.Met != met || r.Missed || !slices.ContainsFunc(r.Remarks, func(remark string) bool { return strings.Contains(remark, "web (kind service)") }) {
+		if r.Met != met || r.Missed || !slices.ContainsFunc(r.Remarks, func(remark string) bool { return strings.Contains(remark, `"web" (kind service)`) }) {
 			t.Errorf("with a watch of %v: %+v", watch, r)
 		}
 		if said := strings.Join(r.Remarks, " "); strings.Contains(said, "set --watch") != (watch == 0) {

@@ -109,15 +109,15 @@ func (v curve) sentences(unit string) (first, others string) {
 	case v.goal == 0:
 		return who + v.extremes(unit) + v.shortcomingsClause(), ""
 	case v.all(func(p YearPoint) bool { return p.Missed }):
-		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.shortcomingsClause()), ""
+		return fmt.Sprintf("%s misses %s for %s = %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.shortcomingsClause()), ""
 	case !v.some(YearPoint.reaches) && hasUnknowns:
-		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
+		return fmt.Sprintf("Whether %s reaches %s is undecided for %s = %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
 	case !v.some(YearPoint.reaches):
 		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.shortcomingsClause()),
-			fmt.Sprintf(" That is undecided at %s %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
+			fmt.Sprintf(" That is undecided for %s = %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
 	}
 	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
-	verb, condition, uncertainty := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
+	verb, condition, uncertainty := "reaches", "for "+path+" = "+v.where(YearPoint.reaches), ""
 	if !v.all(YearPoint.reaches) && !hasUnknowns {
 		condition = "only " + condition
 	}
@@ -230,9 +230,9 @@ func (v curve) extremes(unit string) string {
 	if unit != badMinutes {
 		verb = "completes"
 	}
-	text := fmt.Sprintf(" %s %s of a year's requests at %s %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
+	text := fmt.Sprintf(" %s %s of a year's requests for %s = %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
 	if order(worst, best) != 0 {
-		text += fmt.Sprintf(", and %s at %s", best.printedShare(), at(best))
+		text += fmt.Sprintf(", and %s for %s", best.printedShare(), at(best))
 	}
 	return text
 }
@@ -256,7 +256,7 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 		condition = "if " + a.Subject + " at least " + a.say(x.Value, gap, math.Ceil)
 	}
 	isDistribution := func(value string) bool { return strings.Contains(value, "(") }
-	if slices.ContainsFunc(a.Values, isDistribution) {
+	if slices.ContainsFunc(a.Values, isDistribution) && a.Subject != machineMTTF {
 		condition += " on average"
 	}
 	if !a.interpolates() && !a.isConsecutive() {

@@ -141,6 +141,9 @@ func labelsOf(file *experiments.File, path string) *CurveLabels {
 	return nil
 }
 
+// machineMTTF is the one subject that is itself a mean, so its condition needs no "on average".
+const machineMTTF = "the MTTF of a machine is"
+
 // subjectOf returns the words that begin a condition on the axis path, such as "a repair takes". It names
 // the fault only if another fault could be meant.
 func subjectOf(file *experiments.File, path string) string {
@@ -161,7 +164,7 @@ func subjectOf(file *experiments.File, path string) string {
 		subjects["repair"] = "a repair takes"
 		crash := s.Resolved.Get("faults").Get(name).Get("crash")
 		if crash != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return crash.Text == "each("+p.Name+")" }) {
-			subjects["life"] = "the MTTF of a machine is"
+			subjects["life"] = machineMTTF
 		}
 	}
 	return cmp.Or(subjects[steps[2]], general)

@@ -3,8 +3,8 @@ package present
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/year"
 	"nines/plots"
@@ -31,7 +31,7 @@ func (c *Curves) shareAnswers(lines []curve) (all []string) {
 		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.reported(s.Measure) == nil })
 		byShare := func(a, b YearPoint) int { return cmp.Compare(a.reported(s.Measure).Value, b.reported(s.Measure).Value) }
 		at := func(p YearPoint) string {
-			return shareCell(p.reported(s.Measure)) + " for " + strconv.Quote(c.called(p))
+			return shareCell(p.reported(s.Measure)) + " for " + caveat.QuoteConfiguration(c.called(p))
 		}
 		if low, high := slices.MinFunc(points, byShare), slices.MaxFunc(points, byShare); byShare(low, high) < 0 {
 			all = append(all, s.Measure+" goes from "+at(low)+" to "+at(high)+".")

@@ -96,31 +96,31 @@ var curveCases = []struct {
 	change      func(int, *YearPoint)
 	want        string // how the text begins, and after each | something else in it
 }{
-	{"lives", threeVariants + lives, nil, "\"three\" reaches 99.99% if the MTTF of a machine is at least 29 days on average. The 95% confidence interval of this threshold is 27 to 30 days. Allowing for unobserved failures, the goal is met only at 100 days and 1 year.|\"one\" misses|48 ±5% ~ 48"},
+	{"lives", threeVariants + lives, nil, "\"three\" reaches 99.99% if the MTTF of a machine is at least 29 days. The 95% confidence interval of this threshold is 27 to 30 days. Allowing for unobserved failures, the goal is met only at 100 days and 1 year.|\"one\" misses|48 ±5% ~ 48"},
 	{"fifty", threeVariants + fiftyLives(), nil, "\"three\" reaches 99.99% if the MTTF of a machine is at least 28.8 days|Not all 150 configurations"},
 	{"unsorted", "  axes:\n" + repairs, nil, "The design reaches 99.99% if a repair takes at most 4.1 hours."},
 	{"counts", "  axes: {systems.db.replicas: [1, 5, 9]}", nil, "The design reaches 99.99% if db.replicas is at least 5, among the values tried. db.replicas"},
-	{"zigzag", "  axes: {systems.db.replicas: [1, 2, 3, 4, 5]}", nil, "The design reaches 99.99% only at db.replicas 3 and 5."},
+	{"zigzag", "  axes: {systems.db.replicas: [1, 2, 3, 4, 5]}", nil, "The design reaches 99.99% only for db.replicas = 3 and 5."},
 	{"from zero", "  axes: {faults.wear.together: [0%, 10%]}", func(i int, p *YearPoint) {
 		bad := 2.56 + 100*float64(i)
 		p.BadMinutes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}
 	}, "The design reaches 99.99% if wear.together is at most 0%, among the values tried. The 95% confidence interval of this threshold is 0% to 10%."},
-	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% at users.open 1/s to 100/s. Allowing for unobserved failures, that is undecided."},
-	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "\"three\" reaches 99.99% at wear.repair 4h, exponential(4h) and uniform(2h, 6h)."},
-	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only at systems.db {replicas: "},
+	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% for users.open = 1/s to 100/s. Allowing for unobserved failures, that is undecided."},
+	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "\"three\" reaches 99.99% for wear.repair = 4h, exponential(4h) and uniform(2h, 6h)."},
+	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only for systems.db = {replicas: "},
 	{"no axis", threeVariants, nil, "99.9997|met in variant \"five\", and undecided in variant \"three\", and missed in variant \"one\""},
 	{"one value", "  axes: {faults.wear.life: [3d]}", nil, "99.20%|is missed"},
 	{"two axes", threeVariants + lives + repairs, refuse(19), "\"three (wear.repair=8h)\" reaches 99.99% if the MTTF of a machine is at least 58 days"},
 	{"three axes", lives + repairs + "    systems.db.replicas: [3, 5]", noGoal, "\"wear.repair=8h, db.replicas=3\" serves 97.2%"},
 	{"lockstep", "  lockstep: [[faults.wear.life, faults.wear.repair]]\n  axes:\n    faults.wear.life: [1d, 100d, 1y]\n" + repairs, nil, "The design reaches|wear.repair"},
-	{"no goal", threeVariants + lives, noGoal, "\"one\" serves 94.7% [94.5, 95.0] of a year's requests at wear.life 3 days, and 99.954%|Unobserved failures could add up to 20"},
-	{"gap", lives, refuse(3), "The design reaches 99.99% only at wear.life 30 days and 1 year; it has no estimate at some values.|100 days\": No estimate: it never heals."},
+	{"no goal", threeVariants + lives, noGoal, "\"one\" serves 94.7% [94.5, 95.0] of a year's requests for wear.life = 3 days, and 99.954%|Unobserved failures could add up to 20"},
+	{"gap", lives, refuse(3), "The design reaches 99.99% only for wear.life = 30 days and 1 year; it has no estimate at some values.|\" at 100 days: No estimate: it never heals."},
 	{"all refused", lives, refuse(-1), "The design has no estimate.|it never heals"},
 	{"wide", lives, func(_ int, p *YearPoint) {
 		p.BadMinutes, p.Unknown.What = year.Estimate{Value: max(20, p.BadMinutes.Value), High: p.BadMinutes.High + 100}, "a backlog"
 	}, "The design may reach|spans all values tried|undecided|Not simulated: a backlog"},
-	{"untried at one value", lives, untried(2), "The design reaches 99.99% at wear.life 100 days and 1 year. Too little was simulated for an estimate at 30 days.|4.0 to 8,000 ?"},
-	{"untried", lives, untried(2, 3, 4), "Whether the design reaches 99.99% is undecided at wear.life 30 days to 1 year."},
+	{"untried at one value", lives, untried(2), "The design reaches 99.99% for wear.life = 100 days and 1 year. Too little was simulated for an estimate at 30 days.|4.0 to 8,000 ?"},
+	{"untried", lives, untried(2, 3, 4), "Whether the design reaches 99.99% is undecided for wear.life = 30 days to 1 year."},
 	{"loose", lives, func(i int, p *YearPoint) {
 		if i == 2 {
 			p.BadMinutes.High *= 4
@@ -130,13 +130,13 @@ var curveCases = []struct {
 		if i > 1 {
 			p.BadMinutes = year.Estimate{High: float64(4 - i)}
 		}
-	}, "The design reaches 99.99% if the MTTF of a machine is at least 24 days on average. The 95% confidence interval of this threshold is 12 to 25 days."},
+	}, "The design reaches 99.99% if the MTTF of a machine is at least 24 days. The 95% confidence interval of this threshold is 12 to 25 days."},
 	{"rules", lives, func(_ int, p *YearPoint) {
 		p.Rules, p.SkippedRules, p.Remarks = []year.Rule{{Text: "lost(db) = 0", Missed: true}}, []string{"linearizable(users)"}, []string{"A remark."}
-	}, "The design|on average; it violates lost(db) = 0.|Downtime alone|0.83 ±5% ✗|linearizable(users)|A remark."},
+	}, "The design|days; it violates lost(db) = 0.|Downtime alone|0.83 ±5% ✗|linearizable(users)|A remark."},
 	{"work", lives, func(_ int, p *YearPoint) {
 		p.Fulfilled = &year.Result{BadMinutes: year.Estimate{Value: 9000, Low: 8000, High: 9900}, Risks: p.Risks}
-	}, "The design misses 99.99% at wear.life 3 days to 1 year.|Minutes of unfulfilled work"},
+	}, "The design misses 99.99% for wear.life = 3 days to 1 year.|Minutes of unfulfilled work"},
 }
 
 // Each study has its answer, and gives the same document, text and figures from its folder.
@@ -207,7 +207,7 @@ func TestCurvesHaveMapsAndLabels(t *testing.T) {
 	figure := "figures: [{x: faults.wear.repair, y: yield(users), title: Mine, x-label: MTTR, names: {three: trio}}]"
 	c, _ := madeUp(t, curveScenario+threeVariants+lives+repairs+figure, nil)
 	all := drawnCurves(t, c, figures.SVG) + drawnCurves(t, c, figures.CSV)
-	for _, want := range []string{">Mine<", ">MTTR<", "Where &#34;trio&#34; meets 99.99%", "4 hours,30 days,met apart from what was never seen,48.4", "8 hours,3 days,missed", "1 hour,1 year,met,", ",27682.6"} {
+	for _, want := range []string{">Mine<", ">MTTR<", "Where &#34;trio&#34; meets 99.99%", ">met only if unobserved failures are ignored<", "4 hours,30 days,met apart from what was never seen,48.4", "8 hours,3 days,missed", "1 hour,1 year,met,", ",27682.6"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("no figure has %q", want)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/sim/words"
 
@@ -175,7 +176,7 @@ func (c *Curves) notes() []string {
 	var where string
 	unseen, at := mostUnseen(c.Points)
 	if unseen > 0 {
-		where = fmt.Sprintf(" for %q", c.called(at))
+		where = " for " + caveat.QuoteConfiguration(c.called(at))
 	}
 	for _, p := range c.Points {
 		if p.Result == nil {
@@ -197,11 +198,11 @@ func (c *Curves) notes() []string {
 		notes[0] += " Thresholds are interpolated."
 	}
 	if sources := references(c.Points); sources != "" {
-		notes = append(notes, "ref.: "+sources+".")
+		notes[0] += " Column ref. is " + sources + "."
 	}
 	notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats))
 	if cheapest.Result != nil {
-		notes = append(notes, fmt.Sprintf("For %q: %s", c.called(cheapest), cheapest.Advice))
+		notes = append(notes, caveat.Scope([]string{c.called(cheapest)}, 1)+" "+cheapest.Advice)
 	}
 	return notes
 }
@@ -216,7 +217,7 @@ func (c *Curves) remarks() (all []string) {
 	}
 	for i, remark := range all {
 		if names := concerned[remark]; len(names) < len(c.Points) {
-			all[i] = "For " + few(words.Quoted(names), 2) + ": " + remark
+			all[i] = caveat.Scope(names, 2) + " " + remark
 		}
 	}
 	return all
@@ -260,7 +261,7 @@ func references(points []YearPoint) string {
 	var all []string
 	for _, p := range points {
 		if r := p.Reference; r != nil {
-			all = words.Once(all, r.Measure+" by "+r.Source)
+			all = words.Once(all, fmt.Sprintf("the formula for %s (%s)", r.Measure, r.Source))
 		}
 	}
 	return strings.Join(all, "; ")

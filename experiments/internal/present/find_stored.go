@@ -121,7 +121,7 @@ func (d *Searched) result() (r *find.Result, err error) {
 		if !c.fitsGoals(len(d.Demands)) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
-		c.fromSentences(d.restore(c).String())
+		c.fromSentences(d.restore(c).Quoted())
 		r.Candidates = append(r.Candidates, d.restore(c))
 		if c.Measured != nil && c.Measured.Rival {
 			r.Rivals = append(r.Rivals, r.Candidates[len(r.Candidates)-1])

@@ -37,15 +37,15 @@ func (p *Page) designs(s *Search) {
 	c, _ := Chosen(r)
 	if i := slices.Index(r.Candidates, r.Best); i > 0 {
 		if cheaper := r.Candidates[i-1]; cheaper.Status == find.Missed && cheaper.Why() != "" {
-			notes = append(notes, fmt.Sprintf("%s misses the goal. %s", cheaper, cheaper.Why()))
+			notes = append(notes, fmt.Sprintf("%s misses the goal. %s", cheaper.Quoted(), cheaper.Why()))
 		}
 	}
 	shown, places := distinct(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
 		if e.Mode != nil {
-			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c, culpritAndHarm(*e.Mode)))
+			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), culpritAndHarm(*e.Mode)))
 		} else if e.Risk != "" {
-			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c, e.Risk))
+			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c.Quoted(), e.Risk))
 		}
 		if e.LongRun == find.Met && slices.Contains(places, i) {
 			notes = append(notes, e.Why)
@@ -107,7 +107,7 @@ func noteOnHidden(goals []find.Goal, shown []int) []string {
 	return []string{"The share of requests completed, including asynchronous work (fulfilled), was also checked. It equals the availability (yield)."}
 }
 
-func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
+func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c.Quoted(), costOf(c)) }
 
 // findAnswer returns the first sentence of the output: the verdict and the design that it names.
 func findAnswer(r *find.Result) string {
@@ -124,7 +124,7 @@ func findAnswer(r *find.Result) string {
 	case r.Status == find.Missed:
 		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, priced(r.Next))
 	case r.Best != nil && r.Open.Unpriced():
-		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open)
+		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open.Quoted())
 	case withheldSearch(r) != "":
 		return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheldSearch(r), goal, priced(r.Open))
 	case r.Best == nil:
@@ -286,7 +286,7 @@ func oneNineMore(r *find.Result) string {
 	case a.Best == nil:
 		return text + "is undecided. The cheapest design that may meet it is " + priced(a.Open) + "."
 	}
-	text += fmt.Sprintf("costs %s more, with %s.", extraCost(a.Best, r.Best), a.Best)
+	text += fmt.Sprintf("costs %s more, with %s.", extraCost(a.Best, r.Best), a.Best.Quoted())
 	if a.Open != nil {
 		text += " The cheaper " + priced(a.Open) + " may meet it too."
 	}
@@ -302,16 +302,16 @@ func whyOpen(a find.Answer) string {
 		return ""
 	}
 	if why != "" {
-		return fmt.Sprintf("%s is undecided. %s", a.Open, why)
+		return fmt.Sprintf("%s is undecided. %s", a.Open.Quoted(), why)
 	}
 	if unknown := a.Open.Caveats.Only(caveat.NotSimulated); unknown != nil && a.Best != nil {
-		return fmt.Sprintf("%s is undecided. %s", a.Open, unknown[0])
+		return fmt.Sprintf("%s is undecided. %s", a.Open.Quoted(), unknown[0])
 	}
 	for i, e := range a.Open.Estimates {
 		g := a.Goals[i]
 		onlyUnsampledRisk := e.Low > g.Value && e.Low-e.Unseen < g.Value
 		if g.Yearly && onlyUnsampledRisk {
-			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open, rough(e.Unseen*year.Minutes))
+			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open.Quoted(), rough(e.Unseen*year.Minutes))
 		}
 	}
 	return "A larger --budget may decide it. A verdict needs a higher confidence level than the table's 95%, because the search makes many comparisons."
@@ -353,9 +353,9 @@ func leftOut(r *find.Result) (notes []string) {
 		count[reason(c)]++
 	}
 	for _, c := range r.Candidates {
-		why, who := reason(c), c.String()+" is"
+		why, who := reason(c), c.Quoted()+" is"
 		if count[why] > 1 {
-			who = fmt.Sprintf("%s and %d more are", c, count[why]-1)
+			who = fmt.Sprintf("%s and %d more are", c.Quoted(), count[why]-1)
 		}
 		if why != "" && count[why] > 0 {
 			notes, count[why] = append(notes, fmt.Sprintf("%s %s: %s", who, c.Status, why)), 0

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments/hunt"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/sim/words"
 
@@ -24,7 +25,7 @@ func (p *Page) Found(w *Witness, path string) {
 	if r.Variant != "" {
 		world += fmt.Sprintf(" of variant %q", r.Variant)
 	}
-	why := p.Wrap("What went wrong: "+r.Why+".", p.Style.Width)
+	why := p.Wrap("What went wrong: "+judge.DisplayReason(r.Why)+".", p.Style.Width)
 	if r.Rule == "" {
 		why = cmp.Or(r.Why, p.Wrap("The scenario was changed after the hunt, or this version runs it differently.", p.Style.Width))
 	}

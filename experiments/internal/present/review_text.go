@@ -113,7 +113,7 @@ func (r *Review) variantsOnScreen(w wording) layout.Table {
 
 // largestModes tabulates the failure modes with the most downtime, in no more than most rows.
 func (v yearView) largestModes(most int) layout.Table {
-	t := layout.Table{Columns: []string{v.say("Largest causes"), v.say("Downtime, min a year")}}
+	t := layout.Table{Columns: []string{v.say("Largest causes"), v.say("Downtime, min/year (95% CI)")}}
 	for _, m := range v.year.Modes {
 		matters := m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value
 		if len(t.Rows) < most && matters {

@@ -367,7 +367,7 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 	if rows != nil {
 		p.Line("")
-		p.Table(table.Row{"what fails", "requests lost in " + roughly(w.Horizon), "outcome"}, rows)
+		p.Table(table.Row{"what fails", "requests lost, first " + roughly(w.Horizon), "outcome"}, rows)
 	}
 	if more := len(w.Losses) - len(shown); more > 0 {
 		p.Line("and %d more in %s", more, PageFile)

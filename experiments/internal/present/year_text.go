@@ -23,6 +23,9 @@ const (
 	neverSeenCalm = "unobserved rare failures"
 )
 
+// neverSeenNote explains that row, under either name.
+const neverSeenNote = `"Unobserved" is an allowance for failures too rare to appear in the trials.`
+
 // years prints the output of nines year: the verdict, a row for each variant if there are several, and the
 // details of the best variant.
 func (p *Page) years(all []OneYear, caveats caveat.List) {
@@ -50,7 +53,7 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.risks(best, unit)
 	p.ranges(best, unit)
 	p.reportedShares(all)
-	p.notes(slices.Concat(rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
+	p.notes(slices.Concat([]string{neverSeenNote}, rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
 }
 
 // nameColumnMin is the narrowest column in which wrapped names are still readable (a heuristic).

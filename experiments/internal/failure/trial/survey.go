@@ -102,7 +102,7 @@ func (s *Stage) measureCosts() error {
 	s.horizon = max(s.reacts, outlook.ExpiresTo.Sub(w.now()))
 	var silent []string
 	for _, name := range outlook.Silent {
-		silent = append(silent, fmt.Sprintf("%s (kind %s)", name, s.staged.System(name).Kind.Kind))
+		silent = append(silent, fmt.Sprintf("%q (kind %s)", name, s.staged.System(name).Kind.Kind))
 	}
 	if s.silent = words.List(silent, "and"); silent != nil && s.Watch == 0 {
 		s.remark(caveat.About(caveat.NoOutlook, s.silent))

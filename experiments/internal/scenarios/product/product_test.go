@@ -163,7 +163,7 @@ products: {x: {title: X, kind: raft, settings: {n: {default: 2, min: 1}}, differ
 		"events(elected) > 1 and machines = 3": true, "events(handover) > 0": false,
 	} {
 		met := product.Met(scenariotest.Observe(t, systems.Builtin(), fmt.Sprintf(text, when)))
-		if slices.Equal(met.Strings(), []string{"\"db\" differs from real X: It has 2."}) != want {
+		if slices.Equal(met.Strings(), []string{"\"db\" differs from real X. It has 2."}) != want {
 			t.Errorf("%s: got %q", when, met)
 		}
 	}

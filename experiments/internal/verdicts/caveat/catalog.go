@@ -82,11 +82,11 @@ var major = []entry{
 		text:   "A standby of {names} was not promoted, because it was more than {1} writes behind.",
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
 	},
-	{code: Difference, text: "{names} {differs|differ} from real {1}: {2}"},
+	{code: Difference, text: "{names} {differs|differ} from real {1}. {2}"},
 	{
 		code: NoFailureRate, direction: Optimistic,
 		text:   "Failures that begin in {names} are not counted, because no failure rate is given.",
-		remedy: "Add a fault with a rate, or --assume-rates for your own machines.",
+		remedy: "Add a fault with a rate, or use --assume-rates (it skips managed services).",
 	},
 	{
 		code:    Guessed,

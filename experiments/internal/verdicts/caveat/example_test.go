@@ -21,6 +21,6 @@ func Example() {
 	// Output:
 	// No workload reaches "redis", so no request depends on it here.
 	// Add the missing calls, or a workload.
-	// "orders" and "users" differ from real PostgreSQL: Any standby is promoted.
+	// "orders" and "users" differ from real PostgreSQL. Any standby is promoted.
 	// fault-without-rate [oops] optimistic
 }

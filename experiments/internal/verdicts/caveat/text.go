@@ -81,7 +81,29 @@ func (c Caveat) statement() []string {
 	if c.Where == nil {
 		return []string{c.wording().Text}
 	}
-	return []string{"For " + words.Some(words.Quoted(c.Where), fewNames) + ":", c.wording().Text}
+	return []string{Scope(c.Where, fewNames), c.wording().Text}
+}
+
+// Scope introduces a sentence that applies only to some variants or configurations: `For "a" and "b":`.
+// It lists up to most of them, and counts the rest.
+func Scope(names []string, most int) string {
+	quoted := make([]string, len(names))
+	for i, name := range names {
+		quoted[i] = QuoteConfiguration(name)
+	}
+	if len(quoted) > most {
+		return "For " + words.Some(quoted, most) + ":"
+	}
+	return "For " + words.List(quoted, "and") + ":"
+}
+
+// QuoteConfiguration quotes the name of a variant or configuration. The axis value in the names that
+// sweep --year stores stays outside the quotes: `"three" at 30 days`.
+func QuoteConfiguration(name string) string {
+	if line, value, ok := strings.Cut(name, " at "); ok {
+		return strconv.Quote(line) + " at " + value
+	}
+	return strconv.Quote(name)
 }
 
 // String returns the statement and the remedy.

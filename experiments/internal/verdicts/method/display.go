@@ -1,6 +1,9 @@
 package method
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // displayed maps the stored wording of methods to that of the manual.
 var displayed = strings.NewReplacer(
@@ -16,6 +19,11 @@ var displayed = strings.NewReplacer(
 	"gathered as the runs went", "aggregated during the runs",
 )
 
+// bareWorkload matches the name of a workload in the note on failed first requests.
+var bareWorkload = regexp.MustCompile(`most failures of ([^\s"]+) are`)
+
 // Display words the description of a method for a reader. The stored description keeps its
 // wording, because programs match it in JSON and FromText parses it in older results folders.
-func Display(description string) string { return displayed.Replace(description) }
+func Display(description string) string {
+	return bareWorkload.ReplaceAllString(displayed.Replace(description), `most failures of "$1" are`)
+}

@@ -1,0 +1,23 @@
+package judge
+
+import (
+	"regexp"
+	"strings"
+)
+
+// displayedReasons maps the stored wording of reasons to that of the manual.
+var displayedReasons = strings.NewReplacer(
+	UntestedReason, "nearly all requests were declined",
+	WaitingReason, "asynchronous work is still pending",
+	"no fault was left after", "all faults had ended by",
+	"and there was no answer:", "and the request did not succeed:",
+)
+
+// failedWorkload matches the name of the workload in the reason of the measure recovers.
+var failedWorkload = regexp.MustCompile(`operations of ([^\s"]+) failed$`)
+
+// DisplayReason words the Reason of a Quantity for a reader. The stored reason keeps its wording,
+// because a replay compares it with the one in the results folder.
+func DisplayReason(reason string) string {
+	return failedWorkload.ReplaceAllString(displayedReasons.Replace(reason), `requests from "$1" failed`)
+}
