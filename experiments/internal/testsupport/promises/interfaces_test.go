@@ -36,13 +36,30 @@ func TestInterfacesOfKinds(t *testing.T) {
 		t.Fatalf("%s has no region from %s to %s", page, start, end)
 	}
 	s := loadSource(t)
-	tables := s.tables(s.hooks(t, madeTypes(t)))
+	tables := keepMeanings(recorded, s.tables(s.hooks(t, madeTypes(t))))
 	for _, loss := range losses(recorded, tables) {
 		t.Errorf("%s. Mend its methods, or if that is meant, take it out of docs/reference/interfaces.md by hand", loss)
 	}
 	if !t.Failed() {
 		golden.Equal(t, page, before+start+tables+"\n"+end+after)
 	}
+}
+
+// meaningCell matches the start of a table row. Its groups are the text before the column "meaning",
+// the name of the interface, and the meaning.
+var meaningCell = regexp.MustCompile(`(?m)^(\| \[(\S+)\]\S+ \| [^|]+ \| )(.*?) \|`)
+
+// keepMeanings copies the hand-written column "meaning" from the recorded tables into the generated
+// ones. An interface that is new to the page starts with the first sentence of its doc comment.
+func keepMeanings(recorded, tables string) string {
+	meanings := map[string]string{}
+	for _, m := range meaningCell.FindAllStringSubmatch(recorded, -1) {
+		meanings[m[2]] = m[3]
+	}
+	return meaningCell.ReplaceAllStringFunc(tables, func(row string) string {
+		m := meaningCell.FindStringSubmatch(row)
+		return m[1] + cmp.Or(meanings[m[2]], m[3]) + " |"
+	})
 }
 
 // hook is an interface that one receiver is asked for.
@@ -127,10 +144,10 @@ func (s *source) tables(hooks []*hook) (text string) {
 		}
 	}
 	for _, receiver := range order {
-		text += "\n## On " + receiver + "\n\n| interface | methods | meaning | asked by | implemented by |\n|---|---|---|---|---|\n"
+		text += "\n## On " + receiver + "\n\n| interface | methods | meaning | used by | implemented by |\n|---|---|---|---|---|\n"
 		text += s.rows(hooks, receiver, func(h *hook) string { return strings.Join(h.kinds, ", ") })
 	}
-	text += "\n## On other values\n\n| interface | methods | meaning | asked by | asked of |\n|---|---|---|---|---|\n"
+	text += "\n## On other values\n\n| interface | methods | meaning | used by | type of the value |\n|---|---|---|---|---|\n"
 	for _, receiver := range slices.Compact(slices.Sorted(slices.Values(others))) {
 		text += s.rows(hooks, receiver, func(*hook) string { return "`" + strings.TrimPrefix(receiver, "a ") + "`" })
 	}
