@@ -123,8 +123,8 @@ func (o *options) nameNodeParams() []param.Param {
 		{Name: "fencing", Value: param.Choice(&f.Fencing, "ask ssh ssh-only none", protocol.Ask, protocol.SSH, protocol.SSHOnly, protocol.NoFencing), Default: "ask", Idle: pair,
 			Doc: "how the failover controller fences the old NameNode. `ask`: request that it step down, then proceed " +
 				"regardless, after 5s if the NameNode hangs or 40s if its machine is unreachable (shell(/bin/true)). " +
-				"`ssh`: also try for up to 30s to kill it, then proceed regardless. `ssh-only`: like `ssh`, but proceed only if " +
-				"fencing succeeded (sshfence alone). `none`: rely on the coordinator's lock alone, which real HDFS does not allow"},
+				"`ssh`: if it has not stepped down, also try for up to 30s to kill it, then proceed regardless. `ssh-only`: like `ssh`, but proceed only if " +
+				"it stepped down or was killed (sshfence alone). `none`: rely on the coordinator's lock alone, which real HDFS does not allow"},
 		{Name: "epochs", Value: param.Bool(&o.epochs), Default: "true", Idle: pair,
 			Doc: "JournalNodes reject edits from a NameNode with an old epoch, which fences it; `false`: they accept all edits, as a shared folder would"},
 		{Name: "restart", Value: param.Duration(&o.restart, 0, year), Default: "10s", Idle: pair, Doc: "how long a NameNode stays down after it has aborted or was killed by fencing"},

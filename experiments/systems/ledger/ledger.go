@@ -26,7 +26,7 @@ func Kind() *experiments.System {
 			"The operations `reserve`, `charge` and `book` each take one unit for an order. Their compensations (undos), `release`, `refund` " +
 			"and `cancel`, give one unit back. " +
 			"An order is one operation of a workload, including all calls that it causes. The ledger may decline a request, for example when an item is " +
-			"sold out. That counts as a response, not as a failure, and the calling service or saga makes no further calls for the order.\n\n" +
+			"sold out. That counts as a response, not as a failure, but it ends the order: a calling service skips its remaining calls, and a saga undoes its earlier steps.\n\n" +
 			"An operation's effect and its idempotency key are written atomically. A ledger can also take part in a " +
 			"saga's two-phase commit. It has no thread limit: to model one, put a `service` in front of it.",
 		Differences: []experiments.Difference{

@@ -135,7 +135,8 @@ func (b *backups) Params() []param.Param {
 			Doc: "how many map tasks of a job may have speculative attempts at the same time. The same limit applies " +
 				"separately to reduce tasks; by default the largest of 10, 1% of all tasks and 10% of the running tasks"},
 		{Name: "pause", Value: param.Duration(&b.Pause, 0, param.Day), Default: "15s", Idle: param.Unless(func() bool { return b.Rule == protocol.Estimate }, "the rule is not estimate"),
-			Doc: "minimum time between the starts of two speculative attempts (mapreduce.job.speculative.retry-after-speculate)"},
+			Doc: "with `rule: estimate`; how long the master waits after scheduling a speculative attempt before it schedules " +
+				"another in the same job and phase (mapreduce.job.speculative.retry-after-speculate)"},
 	}
 }
 

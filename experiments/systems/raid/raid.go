@@ -28,7 +28,7 @@ func Kind() *experiments.System {
 			"reads and writes. With `fidelity: counters`, it only tracks which disks have failed, and simulates years in microseconds. " +
 			"If the fault specifies a repair time, both modes produce the same disk failures and data losses.\n\n" +
 			"Disks may have any size. With `fidelity: bytes` and disks larger than 64 MiB, rebuilds and scrubs " +
-			"process regions that were never written in bulk, which keeps the disks busy but needs no memory. All other data is copied one chunk at a time, which is slower.",
+			"use bulk transfers for regions that were never written, which keeps the disks busy but needs no memory. All other data is copied one chunk at a time, which is slower.",
 		Verbs:       register.Verbs,
 		Usual:       []string{"P(loss)", "count(failure, %s)", "mtbf(loss, %s)"},
 		Events:      []*nodes.Event{failure, repair, loss, defect},

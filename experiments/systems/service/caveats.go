@@ -89,17 +89,17 @@ var differences = []experiments.Difference{
 	{
 		Product: "TCP clients", ID: "tcp-keepalive", Direction: "pessimistic",
 		When: "fact(half-open) > 0 and hung-call > 3m",
-		Text: "Many clients enable TCP keep-alive. In the model a call hangs forever if the server crashes after receiving the request, unless it has tcp.keepalive or a timeout.",
+		Text: "Many clients enable TCP keep-alive. In the model a call hangs forever if the server's host crashes mid-request, unless the call has tcp.keepalive or a timeout.",
 	},
 	{
 		Product: "TCP clients", ID: "unseen-half-open", Direction: "optimistic",
 		When: "fact(unbounded-call) > 0 and fact(half-open) = 0 and hung-call > 2m",
-		Text: "A call hangs forever if the server crashes after receiving the request. A few runs can miss that case, so set tcp.keepalive or a timeout.",
+		Text: "A call hangs forever if the server's host crashes mid-request. A few runs can miss that case, so set tcp.keepalive or a timeout.",
 	},
 	{
 		Product: "HTTP load balancers", ID: "tcp-balancer", Direction: "optimistic",
 		When: "fact(empty-balancer) > 0",
-		Text: "They keep connections open when all backends are down, so pooled clients miss a DNS failover. In the model they close, as at a TCP balancer; set balance-per: request.",
+		Text: "They keep connections open when all backends are down, so pooled clients miss a DNS failover. The model closes them, like a TCP balancer; set balance-per: request.",
 	},
 	{
 		Product: "HTTP load balancers", ID: "lasting-keep-alive", Direction: "pessimistic",

@@ -14,7 +14,7 @@ import (
 var files embed.FS
 
 var noCoordinator = &nodes.Event{Name: "coordinator-down", Noun: "period without a coordinator",
-	Doc: "a coordinator has no working machine, so its in-doubt transactions keep their locks. A coordinator that is only isolated by a network partition does not count"}
+	Doc: "a coordinator is down, paused or without a leader, so its in-doubt transactions keep their locks. A coordinator that is only isolated by a network partition does not count"}
 
 // Kind is the store with transactions over shards.
 func Kind() *experiments.System {

@@ -280,7 +280,7 @@ queue:
   keys: calls machines prefetch visibility deliveries dead-letters guarantee requeue poison sync
   main:
     calls: "the system that consumes the messages"
-    prefetch: "messages that the consumer may hold at once"
+    prefetch: "messages that all consumers together may hold at once"
     visibility: "time until an unacknowledged message is redelivered"
     deliveries: "delivery attempts before the queue gives up on a message"
   example: |

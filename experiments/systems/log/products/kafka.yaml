@@ -61,9 +61,9 @@ cases:
   - when: given(enable.idempotence) and enable.idempotence = true and key(acks) != all
     warn: Kafka refuses enable.idempotence=true unless acks is all. In the model idempotence is off.
   - when: given(replication.factor) and replication.factor > machines
-    warn: Kafka refuses a replication.factor of ${replication.factor} with fewer brokers. In the model it is ${machines}.
+    warn: Kafka refuses a replication.factor of ${replication.factor} with fewer brokers. The model lowers it to ${machines}.
   - when: given(offsets.topic.replication.factor) and offsets.topic.replication.factor > machines
-    warn: In Kafka, no consumer group can start with fewer brokers than offsets.topic.replication.factor. In the model it is ${machines}.
+    warn: In Kafka, no consumer group can start with fewer brokers than offsets.topic.replication.factor. The model lowers it to ${machines}.
   - {when: delivery.timeout.ms max max.poll.interval.ms > 24h, warn: Timeouts of more than a day are modelled as one day.}
   - {when: key(replicas) > 1 and given(replicas) and machines-of-sites <= 1, keys: {brokers: "${key(replicas)}"}} # each copy needs a broker
   - when: min.insync.replicas > key(replicas) # Partition.scala, effectiveMinIsr

@@ -26,13 +26,13 @@ cases:
       detector: {timeout: "${electionTimeoutMillis}", since: message} # measured: replication restarts the timer
   - when: machines > 1
     keys:
-      heartbeat: "${heartbeatIntervalMillis min key(detector.timeout) / 2}" # oplog_fetcher.cpp: an idle fetch returns after half the time-out
+      heartbeat: "${heartbeatIntervalMillis min key(detector.timeout) / 2}" # oplog_fetcher.cpp: an idle fetch returns after half the timeout
       step-down: "${key(detector.timeout)}"
       takeover:
         delay: "uniform(0s, ${key(detector.timeout) * 0.15})" # replElectionTimeoutOffsetLimitFraction
         catch-up: "${key(detector.timeout) min 10s}" # measured; the limit is fitted
         takes: "uniform(0s, ${heartbeatIntervalMillis * 0.3 + 400ms})" # fitted
-        # A fetch waits half the election time-out and 5 s, and its one retry 2 s and 5 s.
+        # A fetch waits half the election timeout and 5 s, and its one retry 2 s and 5 s.
         linger: "${key(detector.timeout) / 2 + 12s + heartbeatIntervalMillis * 0.7}" # oplog_fetcher.cpp, repl_server_parameters.idl; the last term is fitted
   - {when: machines > 1 and given(prefer), keys: {failback: "${key(detector.timeout)}"}} # repl_set_config.cpp, getPriorityTakeoverDelay
   - {when: w > 1, keys: {ack: "${w - 1}"}}
@@ -69,7 +69,7 @@ differences:
   - id: primary-preferred
     direction: pessimistic
     when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > events(switchover) or key(reads) = primary-first and hit(partition|one-way) > 0
-    text: A driver reads from a secondary once it loses the primary. In the model the secondary must lose it too, so more reads fail.
+    text: A driver reads from a secondary if it cannot reach the primary. In the model the secondary must lose contact too, so more reads fail.
   - text: Chained replication is not modelled. It shortens about one in five real failovers of an unresponsive primary.
   - id: retryable-writes
     direction: pessimistic

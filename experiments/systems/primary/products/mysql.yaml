@@ -28,7 +28,7 @@ cases:
       hear: manager # Orchestrator, docs/failure-detection.md: it and the replicas must all miss the source
       detector:
         timeout: "${replica_net_timeout}"
-        since: message # any event from the source restarts that time-out
+        since: message # any event from the source restarts that timeout
         killed: "${InstancePollSeconds}" # replicas notice at once, and Orchestrator by its next poll
       switchover-timeout: 20s # Orchestrator, ReasonableMaintenanceReplicationLagSeconds
       resume: with-data # nobody changes the topology before a recovery

@@ -130,4 +130,4 @@ differences:
     text: In quorum mode, Patroni promotes only if it reaches enough standbys to find the last commit. The model does not wait, and can lose writes.
   - id: local-restart
     when: hit(kill:leader) > 0 and events(takeover) > events(switchover)
-    text: If only PostgreSQL crashes, Patroni restarts it, and fails over after primary_start_timeout. The fault `kill` stops both.
+    text: If only PostgreSQL crashes, Patroni restarts it, and fails over after primary_start_timeout. The fault `kill` stops Patroni too.

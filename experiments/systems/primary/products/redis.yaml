@@ -81,7 +81,7 @@ differences:
   - id: full-disk
     direction: pessimistic
     when: hit(full-disk|dead-disk|worn-disk) > 0
-    text: If Redis cannot save, it keeps its data, serves reads and rejects writes. The model stops and reverts to its last snapshot, so `lost` is too high.
+    text: If Redis cannot save, it keeps its data, serves reads and rejects writes. In the model it stops and reverts to its last snapshot, so `lost` is too high.
   - id: lock-of-elect
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real master serves without Sentinel. With `elect` it stops without the coordinator, so fewer writes are accepted or lost.

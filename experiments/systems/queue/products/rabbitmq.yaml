@@ -23,7 +23,7 @@ keys:
   prefetch: "${prefetch_count}"
   prefetch-per-machine: true          # the guide Consumer Prefetch
   visibility: "${consumer_timeout}"
-  late-acknowledgement: refused       # the time-out closes the channel
+  late-acknowledgement: refused       # the timeout closes the channel
   worker-timeout: "${heartbeat}"
   heartbeats: true                    # rabbit_heartbeat.erl, and measured
   poll: "${aten.poll_interval}"
@@ -56,7 +56,7 @@ differences:
   - id: leader-change-redelivery
     direction: pessimistic
     when: events(elected) > 1 and events(redelivered) > 0
-    text: Real consumers on other nodes keep their messages when the leader changes, so fewer are redelivered than here.
+    text: Real consumers on other nodes keep their messages when the leader changes, so the model redelivers too many.
   - id: held-publications
     when: machines > 1 and events(elected) > 1 and hit(crash|kill|pause|partition) * 2 >= machines and hit(crash|kill|pause) < machines
     text: Real nodes hold published messages until there is a leader. In the model publishing fails, so fewer messages arrive, and fewer are duplicated.
