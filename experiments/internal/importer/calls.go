@@ -101,6 +101,8 @@ const (
 	backoffMin = 2e6
 	// backoffMax caps the base of an inferred backoff, in nanoseconds.
 	backoffMax = 20e9
+	// steadyRounding and jitterRounding are the relative errors accepted to write a round backoff. They are heuristics.
+	steadyRounding, jitterRounding = 0.05, 0.2
 )
 
 // call adds the traced settings of c to k, and omits those that have their default values.
@@ -134,9 +136,9 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 			retry.setText("backoff", "none")
 		} else if c.Steady {
 			retry.setText("backoff", "constant")
-			retry.setText("base", callgraph.Duration(callgraph.Round(min(float64(c.Backoff), backoffMax), 0.05)))
+			retry.setText("base", callgraph.Duration(callgraph.Round(min(float64(c.Backoff), backoffMax), steadyRounding)))
 		} else { // the default backoff has full jitter, so its mean is half the base
-			retry.setText("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), backoffMax), 0.2)))
+			retry.setText("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), backoffMax), jitterRounding)))
 		}
 		guessed := retry.node()
 		d.comments[guessed] = comment{"the most retries in any trace", true}

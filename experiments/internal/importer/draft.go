@@ -185,7 +185,8 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	if isGuessedEntry {
 		load.set("calls", d.guess(s.Name, "the input shows no entry point"))
 	}
-	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {
+	const rateRounding = 0.01 // the relative error accepted to write a round rate
+	switch open := strconv.FormatFloat(callgraph.Round(rate, rateRounding), 'f', -1, 64) + "/s"; {
 	case entries[0].Rate == 0 && name != "users": // its share of all traffic is a guess, which nines year must know
 		load.set("open", d.capacityGuess(open, "the input has no request rate"))
 	case entries[0].Rate == 0:
@@ -249,10 +250,11 @@ func (d *draft) measure() *document.Node {
 		callsMax               = 200_000 // bounds the cost of a run, and overrides the other limits
 		requestsMin            = 500     // enough for a rough p99
 		secondsMin, secondsMax = 60, 3600
+		rounding               = 0.2 // the relative error accepted to write a round duration
 	)
 	seconds := min(max(secondsMin, requestsMin/rateOf(d.Entries...)), secondsMax, math.Ceil(callsMax/d.Requests()))
 	var measure mapBuilder
-	measure.setText("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, 0.2)))
+	measure.setText("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, rounding)))
 	if d.Traces == 0 && len(d.Entries) > 1 { // the default report has each load that the corrections leave
 		return measure.node()
 	}

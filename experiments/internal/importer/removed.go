@@ -59,8 +59,11 @@ func (m *model) dropCallsToRemoved() {
 	for _, s := range filter(m.Systems, func(s *callgraph.System) bool { return m.untraced[s] && !m.corrected.removes(s.Name) }) {
 		drops := func(to *callgraph.Endpoint) bool {
 			name := to.System.Name
+			if !m.corrected.removes(name) {
+				return false
+			}
 			isCallCorrected := m.corrected.touches("systems", s.Name, "calls", name) || m.corrected.touches("systems", s.Name, "groups", name)
-			if !m.corrected.removes(name) || isCallCorrected {
+			if isCallCorrected {
 				return false
 			}
 			m.note("The files suggest that %q calls %q, but the corrections remove that system.", s.Name, name)

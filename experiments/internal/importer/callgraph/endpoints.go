@@ -196,7 +196,7 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 	}
 }
 
-// isWrite reports whether a route modifies data. For a store, the verb of the route first decides. For a service,
+// isWrite reports whether a route modifies data. For a store, the verb of its first route decides. For a service,
 // the HTTP method decides, except for gRPC, where every call is a POST.
 func (k routeKey) isWrite(first *route) bool {
 	if k.system.Kind != Service {

@@ -33,12 +33,15 @@ const (
 	sigmaMax  = 2    // keeps outliers from giving a lognormal an extreme tail
 
 	sigmasP10ToP90 = 2.563 // the distance between these percentiles of a normal distribution
+	sigmaTypical   = 0.5   // heuristic, for a lognormal whose sigma is not fitted
 )
 
 // Heuristics that trade accuracy for a simple distribution.
 const (
 	shapeSamplesMin   = 20   // fewer samples do not show the shape of a distribution
 	fitTolerance      = 0.05 // the accepted error beyond sampling noise, relative to the mean
+	sigmaMaxOfFew     = 1    // replaces sigmaMax below shapeSamplesMin
+	scaleParts        = 100  // an error below 1/100 of the end-to-end latency is always accepted
 	componentsMax     = 3    // in a mixture
 	mixtureErrorRatio = 0.7  // another component must reduce the error to less than this fraction
 	remainderMin      = 0.05 // fitBeyond ignores a remainder up to this fraction of the mean
@@ -47,9 +50,12 @@ const (
 
 // The relative errors that are accepted in order to write round numbers.
 const (
-	valueRounding  = 0.025
-	weightRounding = 0.03
-	sigmaRounding  = 0.06
+	valueRounding      = 0.025
+	weightRounding     = 0.03
+	sigmaRounding      = 0.06
+	timeoutRounding    = 0.03
+	complementRounding = 0.1  // for the distance of a percentage from 100%
+	floatRounding      = 1e-9 // removes only floating-point noise
 )
 
 // IsZero reports whether t is the zero value.
@@ -85,7 +91,7 @@ func (t Times) String() string {
 		}
 		weight := Round(p.weight, weightRounding)
 		if i == 0 {
-			weight = Round(max(rest, p.weight/2), 1e-9)
+			weight = Round(max(rest, p.weight/2), floatRounding)
 		}
 		texts = append(texts, strconv.FormatFloat(weight, 'f', -1, 64)+": "+text)
 	}
@@ -121,10 +127,11 @@ func Duration(ns float64) string {
 // become 100%.
 func Percent(share float64) string {
 	percent := Round(100*share, valueRounding)
-	if share > 0.9 {
-		percent = 100 - Round(100-100*share, 0.1)
+	const complementAbove = 0.9
+	if share > complementAbove {
+		percent = 100 - Round(100-100*share, complementRounding)
 	}
-	return strconv.FormatFloat(Round(percent, 1e-9), 'f', -1, 64) + "%"
+	return strconv.FormatFloat(Round(percent, floatRounding), 'f', -1, 64) + "%"
 }
 
 // fit returns the simplest distribution that approximates the samples, which it sorts. It picks the best of
@@ -144,17 +151,18 @@ func fit(samples []float64, scale float64) Times {
 	mid, low, high := quantile(points, 0.5), quantile(points, 0.1), quantile(points, 0.9)
 	byQuantiles := min(sigmaMax, math.Log(high/low)/sigmasP10ToP90)
 	if len(points) < shapeSamplesMin {
-		byQuantiles = min(1, byQuantiles)
+		byQuantiles = min(sigmaMaxOfFew, byQuantiles)
 		return single(lognormal, mean/math.Exp(byQuantiles*byQuantiles/2), byQuantiles)
 	}
+	tenthOfRange := (high - low) / 8 // the p10 and p90 of a uniform distribution are eight tenths apart
 	byDistance := func(a, b Times) int { return cmp.Compare(a.distance(points), b.distance(points)) }
 	best := slices.MinFunc([]Times{
 		single(lognormal, mid, byQuantiles),
-		single(lognormal, mid, min(sigmaMax, math.Sqrt(2*math.Log(max(1, mean/mid))))),
+		single(lognormal, mid, min(sigmaMax, math.Sqrt(2*math.Log(max(1, mean/mid))))), // matches the median and the mean
 		single(exponential, mean, 0),
-		single(uniform, max(0, low-(high-low)/8), high+(high-low)/8),
+		single(uniform, max(0, low-tenthOfRange), high+tenthOfRange),
 	}, byDistance)
-	near := max(scale/100, mean*(fitTolerance+1/math.Sqrt(float64(len(samples)))))
+	near := max(scale/scaleParts, mean*(fitTolerance+1/math.Sqrt(float64(len(samples)))))
 	for parts := 2; parts <= componentsMax && best.distance(points) > near; parts++ {
 		if mixed := mixture(points, parts); mixed.distance(points) < mixtureErrorRatio*best.distance(points) {
 			best = mixed
@@ -183,6 +191,7 @@ func single(s shape, a, b float64) Times { return Times{s, []part{{1, a, b}}} }
 
 // cdf returns the probability of a duration of at most x.
 func (t Times) cdf(x float64) (chance float64) {
+	const sigmaFloor = 1e-9 // a constant has sigma 0, which cannot be a divisor
 	for _, p := range t.parts {
 		switch t.shape {
 		case exponential:
@@ -190,30 +199,53 @@ func (t Times) cdf(x float64) (chance float64) {
 		case uniform:
 			chance += max(0, min(1, (x-p.a)/max(1, p.b-p.a)))
 		default:
-			chance += p.weight * math.Erfc(-math.Log(x/p.a)/max(p.b, 1e-9)/math.Sqrt2) / 2
+			chance += p.weight * math.Erfc(-math.Log(x/p.a)/max(p.b, sigmaFloor)/math.Sqrt2) / 2
 		}
 	}
 	return chance
 }
 
+// inverseCDF returns the quantile of t at share, by bisection on a logarithmic scale.
+func (t Times) inverseCDF(share float64) float64 {
+	const (
+		shortest, longest = 1.0, 1e15 // one nanosecond, and about 12 days
+		steps             = 40        // leaves a relative error below 1e-10
+	)
+	low, high := shortest, longest
+	for range steps {
+		if x := math.Sqrt(low * high); t.cdf(x) < share {
+			low = x
+		} else {
+			high = x
+		}
+	}
+	return low
+}
+
 // distance returns a weighted mean of the absolute differences between the quantiles of t and those of the sorted
 // points. The compared quantiles are denser in the tail, which determines the p99.
 func (t Times) distance(points []float64) (sum float64) {
+	// Heuristic: the weight of a quantile falls from 1 at about the p80 towards tailWeightMin.
+	const tailWeightMin, tailWeightSlope = 0.1, 2
 	shares := []float64{0.05, 0.15, 0.25, 0.35, 0.45, 0.55, 0.65, 0.75, 0.85, 0.92, 0.96, 0.99, 0.998}
 	for _, share := range shares {
-		// Invert the CDF by bisection on a logarithmic scale.
-		low, high := 1.0, 1e15
-		for range 40 {
-			if x := math.Sqrt(low * high); t.cdf(x) < share {
-				low = x
-			} else {
-				high = x
-			}
-		}
-		sum += math.Abs(low-quantile(points, share)) * min(1, 0.1+2*math.Sqrt(1-share))
+		sum += math.Abs(t.inverseCDF(share)-quantile(points, share)) * min(1, tailWeightMin+tailWeightSlope*math.Sqrt(1-share))
 	}
 	return sum / float64(len(shares))
 }
+
+// Heuristics of the EM algorithm in mixture.
+const (
+	// The components start at evenly spaced quantiles, from the p25 to the p95.
+	firstStart, startRange = 0.25, 0.7
+	// The logarithm of a component's median, plus tailSigmas sigmas, may exceed that of the largest sample by
+	// tailMargin. A wider component would have a tail far beyond all samples.
+	tailSigmas, tailMargin = 3.5, 0.5
+
+	componentSigmaMin = 0.05   // keeps a component from collapsing onto one value
+	responsibilityMin = 1e-6   // a component that explains no more points than this is not updated
+	likelihoodFloor   = 1e-300 // prevents a division by zero for a point far from all components
+)
 
 // mixture fits a mixture of count lognormals to sorted points with the expectation-maximization (EM) algorithm.
 // The components are returned fastest first.
@@ -223,7 +255,7 @@ func mixture(points []float64, count int) Times {
 		logs[i] = math.Log(x)
 	}
 	for k := range parts {
-		parts[k] = part{1 / float64(count), quantile(logs, 0.25+0.7*float64(k)/float64(count-1)), 0.5}
+		parts[k] = part{1 / float64(count), quantile(logs, firstStart+startRange*float64(k)/float64(count-1)), sigmaTypical}
 	}
 	likelihoods := make([]float64, count)
 	const iterations = 60 // heuristic; the caller rejects a poor fit
@@ -231,7 +263,7 @@ func mixture(points []float64, count int) Times {
 		// E step: accumulate each component's responsibility (weight), and its first (a) and second (b) moments.
 		sums := make([]part, count)
 		for _, x := range logs {
-			total := 1e-300
+			total := likelihoodFloor
 			for k, p := range parts {
 				likelihoods[k] = p.weight / p.b * math.Exp(-(x-p.a)*(x-p.a)/(2*p.b*p.b))
 				total += likelihoods[k]
@@ -242,10 +274,11 @@ func mixture(points []float64, count int) Times {
 		}
 		// M step: re-estimate the components from these sums.
 		for k, s := range sums {
-			if s.weight > 1e-6 {
+			if s.weight > responsibilityMin {
 				mean := s.a / s.weight
-				widest := (logs[len(logs)-1] + 0.5 - mean) / 3.5 // or the part would have a tail far beyond all samples
-				parts[k] = part{s.weight / float64(len(logs)), mean, max(0.05, min(widest, math.Sqrt(max(0, s.b/s.weight-mean*mean))))}
+				widest := (logs[len(logs)-1] + tailMargin - mean) / tailSigmas
+				sigma := math.Sqrt(max(0, s.b/s.weight-mean*mean))
+				parts[k] = part{s.weight / float64(len(logs)), mean, max(componentSigmaMin, min(widest, sigma))}
 			}
 		}
 	}
@@ -265,7 +298,7 @@ func (t Times) halved() Times {
 	}
 	parts := slices.Clone(t.parts)
 	if t.shape != lognormal {
-		parts[0] = part{1, t.Mean() / math.Exp(0.125), 0.5}
+		parts[0] = part{1, t.Mean() / math.Exp(sigmaTypical*sigmaTypical/2), sigmaTypical} // a lognormal with the same mean
 	}
 	usual := &parts[0]
 	half := usual.a * math.Exp(usual.b*usual.b/2) / 2
@@ -274,7 +307,7 @@ func (t Times) halved() Times {
 	for k := 1; k < len(parts); k++ {
 		p := &parts[k]
 		mean := p.a * math.Exp(p.b*p.b/2)
-		p.a *= max(0.5, 1-half/mean)
+		p.a *= max(0.5, 1-half/mean) // subtract the other message's latency, but at most half
 		p.weight /= 2
 		usual.weight += p.weight
 	}

@@ -273,7 +273,7 @@ func (seen *evidence) policy() Policy {
 	boundsSuccesses := longer == 0 || agree && slowSuccessOneIn*longer <= len(seen.successes)
 	isPlausible := limit >= clockStep && limit <= int64(24*time.Hour)
 	if isPlausible && boundsSuccesses {
-		p.Timeout = time.Duration(math.Round(Round(float64(limit), 0.03)))
+		p.Timeout = time.Duration(math.Round(Round(float64(limit), timeoutRounding)))
 	}
 	return p
 }

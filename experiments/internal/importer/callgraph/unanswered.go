@@ -65,8 +65,8 @@ func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route
 	short, rest, _ := strings.Cut(host, ".")
 	callee := cmp.Or(traced[host], traced[host+"."+v.route.system.Namespace])
 	private := strings.HasSuffix(host, ".local") || strings.HasSuffix(host, ".internal")
-	isInternal := private || len(host) < len(c.operation.Peer) || !publicDomain.MatchString(rest)
-	if callee == nil && isInternal {
+	isInternal := func() bool { return private || len(host) < len(c.operation.Peer) || !publicDomain.MatchString(rest) }
+	if callee == nil && isInternal() {
 		callee = traced[short] // the rest of the host name is a namespace or an internal domain
 	}
 	namesNoOtherHost := host == "" || short == "localhost" || callee == v.route.system

@@ -137,7 +137,12 @@ func callOf(n *node, to *route) call {
 // the real calls, as the span of an ORM does.
 func (in *inference) addQuery(v *visit, n *node) bool {
 	to := in.storeOf(n)
-	if to == nil || n.wrapsCalls() && (n.Operation.Store == "" || slices.ContainsFunc(n.children, func(c *node) bool { return c.Operation.Store != "" })) {
+	if to == nil {
+		return false
+	}
+	namesStore := func(n *node) bool { return n.Operation.Store != "" }
+	isWrapper := n.wrapsCalls() && (!namesStore(n) || slices.ContainsFunc(n.children, namesStore))
+	if isWrapper {
 		return false
 	}
 	v.calls = append(v.calls, callOf(n, to))

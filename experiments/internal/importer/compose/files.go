@@ -117,8 +117,8 @@ func isConfiguration(target string) bool {
 // bound maps container paths to host paths, for a bind mount itself and for the configuration files below it.
 func (l *loader) bound(source, target string) map[string]string {
 	files, seen := l.listings[source]
-	canList := l.options.List != nil && !elsewhere.MatchString(source)
-	if !seen && canList {
+	mustList := !seen && l.options.List != nil && !elsewhere.MatchString(source)
+	if mustList {
 		files = configurationAmong(l.options.List(source))
 		l.listings[source] = files
 	}

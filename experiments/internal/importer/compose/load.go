@@ -112,8 +112,8 @@ func (in scope) resolve(file string) string {
 // read returns a referenced file, and whether it could be read. Both successes and failures are cached.
 func (l *loader) read(file string) (File, bool) {
 	f, tried := l.files[file]
-	mayRead := l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file)
-	if !tried && mayRead {
+	mustRead := !tried && l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file)
+	if mustRead {
 		if text, err := l.options.Read(file); err == nil {
 			f = &File{file, text}
 		}

@@ -53,8 +53,8 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	}
 	for e := environments.Production; e <= environments.Test; e++ {
 		for _, p := range leaves {
-			startsAlternative := !used[p.Description] && p.stageBelow(s.root) == e
-			if startsAlternative && len(all) < alternativesMax {
+			startsAlternative := !used[p.Description] && len(all) < alternativesMax && p.stageBelow(s.root) == e
+			if startsAlternative {
 				j := joiner{root: s.root, wanted: map[*Description]bool{p.Description: true}, favourite: cmp.Or(e, environments.Production)}
 				add(j.join(s.root, leaves))
 			}

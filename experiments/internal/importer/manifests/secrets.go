@@ -31,8 +31,8 @@ func (c *cluster) storeOfSecret(namespace, name string) (found *system) {
 	}
 	for _, s := range c.systems {
 		isNearer := s.Namespace == namespace || found == nil && mayShareNamespace(s.Namespace, namespace)
-		ownsSecret := s.Operated && slices.ContainsFunc(s.lead().Operated.Secrets, matches)
-		if isNearer && ownsSecret {
+		isBetterOwner := s.Operated && isNearer && slices.ContainsFunc(s.lead().Operated.Secrets, matches)
+		if isBetterOwner {
 			found = s
 		}
 	}
