@@ -209,7 +209,7 @@ func TestRedrawingKeepsThePage(t *testing.T) {
 	} {
 		dir, other := filepath.Join(t.TempDir(), "out"), t.TempDir()
 		endsWith(t, c.code, systems.Builtin(), append([]string{"run", "-o", dir}, c.args...)...)
-		if out, _ := endsWith(t, cli.Met, systems.Builtin(), "replay", dir); strings.Contains(out, "drawn otherwise") {
+		if out, _ := endsWith(t, cli.Met, systems.Builtin(), "replay", dir); strings.Contains(out, "drawn differently") {
 			t.Errorf("%v: %s", c.args, out)
 		}
 		endsWith(t, cli.Met, systems.Builtin(), "plot", dir, "-o", other)

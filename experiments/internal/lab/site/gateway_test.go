@@ -74,7 +74,7 @@ func TestAGatewayAndACacheAreSketched(t *testing.T) {
 	d.choose("db")
 	d.lookEverywhere("gateway")
 	d.drag("db", "orders")
-	d.waitFor("#remark", "connect orders to db")
+	d.waitFor("#remark", `connect "orders" to "db"`)
 	for _, part := range []string{"users", "gateway", "redis", "events"} {
 		d.choose(part)
 		ask[bool](d.tab, `[...document.querySelectorAll("#form details")].every((group) => (group.open = true))`)

@@ -143,7 +143,7 @@ func TestMachinesSlidersAndErrors(t *testing.T) {
 	b.wait(`text("#written").includes($("#sliders b").innerText) && document.activeElement === $("#sliders input")`)
 
 	b.press("#seed", strings.Repeat("9", 25), kb.Enter)
-	b.wait(`text("#notice-text").includes("no seed") && $("#seed").value === "1"`)
+	b.wait(`text("#notice-text").includes("is not a seed") && $("#seed").value === "1"`)
 
 	b.edit("kind: register", "kind: registr")
 	b.waitFor("#problems", "did you mean")
