@@ -32,7 +32,8 @@ func (c *Curves) Expectations() *report.Document {
 	for _, y := range c.Points {
 		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots separate package names
 		if y.Result == nil {
-			addSuite(d, name, report.Expectation{Text: "the configuration can be estimated", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
+			// CI systems track a test case by its name, so this one keeps the wording of 1.0.0.
+			addSuite(d, name, report.Expectation{Text: "the point has a year", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
 		} else {
 			addSuite(d, name, y.testCases()...)
 		}

@@ -22,11 +22,12 @@ func (y *AllYears) Figure() figures.Drawn {
 	if unit != badMinutes {
 		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
 	}
-	parts, unseen := "failure mode", neverSeen
-	if len(best.Modes) == 0 { // a folder of 1.0.0 or earlier keeps the names in its risks.csv
-		parts, unseen = "risk", "a collapse never seen"
+	// The name of the bound is also a value in risks.csv, which scripts may match, so it must not change.
+	parts, unseen := "failure mode", "a collapse never seen"
+	if len(best.Modes) == 0 { // a folder of 1.0.0 or earlier has no failure modes
+		parts = "risk"
 	} else if best.OmittedIsCalm {
-		unseen = neverSeenCalm
+		unseen = "rare failures never seen"
 	}
 	leading, further := culpritSentences(y.All()), doubtSentences(y.All())
 	if best.doubted() != nil && len(further) > 0 { // an undecided answer begins with its largest uncertainty
