@@ -32,6 +32,16 @@ const (
 	stuckProbesMax           = 4      // undecidable probes after which the search gives up
 )
 
+// How a search divides its simulation limit, Options.Work. Each value divides that limit, and is a
+// heuristic.
+const (
+	expensiveDivisor = 4 // a search that has spent more than this counts as expensive
+	quotaDivisor     = 4 // the most that checking an exhausted quota may spend
+	yearMinDivisor   = 4 // the least that the year of one probe is offered
+	yearMaxDivisor   = 3 // a year that has spent more than this is not refined further
+	overrunDivisor   = 2 // how far the limit may be exceeded to confirm an answer
+)
+
 // nextStep returns the probe to work on and what to do with it. The probe is nil when the search is
 // over. Narrowing the bracket normally comes before confirming its ends.
 func (c *Climb) nextStep() (*Probe, func(*Probe) error) {
@@ -58,7 +68,7 @@ func (c *Climb) confirmsEarly(end *Probe) bool {
 	best, next, _ := c.bracket()
 	nearLimit := end == best && c.narrow(best, next, ratioRough)
 	lacksWarmUp := c.steady != nil && (!end.warmUpKnown || end.outdated)
-	expensive := c.done > c.options.Work/4
+	expensive := c.done > c.options.Work/expensiveDivisor
 	return nearLimit && lacksWarmUp && expensive
 }
 
@@ -147,7 +157,7 @@ func (c *Climb) nextValue(best, next *Probe, between []*Probe) float64 {
 	canRise := next == nil && highest.Err == nil
 	canFall := best == nil && lowest.Err == nil && !atBottom
 	switch {
-	case undecidable && len(all) < stuckProbesMax: // a higher value would be undecidable too
+	case undecidable && len(all) < stuckProbesMax: // more load would not help to decide
 		return lowest.Value / stepDown
 	case canRise && !strings.HasPrefix(c.limit.Path, "load."):
 		return stepUp * highest.Value
@@ -213,7 +223,7 @@ func (c *Climb) unconfirmed() *Probe {
 	room := c.options.Work + year.WorkMin - c.done
 	allMissed := best == nil && between == nil
 	if c.narrow(best, next, ratioMax) || allMissed {
-		room += c.options.Work / 2
+		room += c.options.Work / overrunDivisor
 	}
 	for _, p := range []*Probe{best, next} {
 		if p == nil || c.confirmed(p) {

@@ -221,7 +221,7 @@ func (c *Climb) outlastBurst(p *Probe) {
 	if p.Status == Missed || !p.hasShortcut(judge.Harms) {
 		return
 	}
-	affordable := p.requests * float64(c.options.Work/4) / float64(max(1, p.work))
+	affordable := p.requests * float64(c.options.Work/quotaDivisor) / float64(max(1, p.work))
 	if warmUp := p.lengthFor(min(requestsToDrain, affordable)); warmUp > max(p.warmUp, p.Length) {
 		p.warmUp = warmUp
 		p.wantedLength = max(p.wantedLength, warmUp/2)
@@ -280,7 +280,8 @@ const drainMax = time.Hour
 // longerDrain returns the next drain time to try. It grows geometrically, so drainMax is reached
 // within four attempts.
 func longerDrain(s *experiments.Scenario) time.Duration {
-	return min(drainMax, max(time.Minute, 4*s.Window.Drain))
+	const growth = 4
+	return min(drainMax, max(time.Minute, growth*s.Window.Drain))
 }
 
 // overload returns the sentence that explains why p is Overloaded.

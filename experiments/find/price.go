@@ -67,6 +67,7 @@ func (o Options) metered(file, plain *experiments.File, d design, goals []*docum
 	return m, err
 }
 
+// read implements meter. It returns a refusal if the formula has no finite value.
 func (m *byMeasures) read(confidence float64) (p Price, fresh int64, err error) {
 	s, had := m.file.Variants[0], len(*m.kept)
 	r, o, err := m.execute(max(m.least(), 2*m.runs))

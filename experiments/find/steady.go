@@ -111,7 +111,8 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 		zeroCount := g.isLongTerm() && g.never() && g.Expression.Unit() == experiments.Count
 		loadCanViolate := zeroCount && (hasAsyncWork || !judge.IsLoss(g.Expression))
 		steady := !g.own && !g.dependsOnRun(v) && g.Expression.Unit() != experiments.Judgement
-		if applies := loadCanViolate || steady; goesOn && applies {
+		applies := loadCanViolate || steady
+		if goesOn && applies {
 			c.goals = append(c.goals, written[i])
 			c.limit.Goals = append(c.limit.Goals, g)
 		}

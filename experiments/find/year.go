@@ -60,7 +60,7 @@ type byYear struct {
 // of the design's share of the work.
 func (t *byYear) quotaRunsOut() (_ bool, err error) {
 	if t.quota != nil && t.quota.probe == nil {
-		t.quotaFinding, err = t.quota.advance(t.quota.climb.options.Work / 4)
+		t.quotaFinding, err = t.quota.advance(t.quota.climb.options.Work / quotaDivisor)
 		t.search.done, t.quotaFinding.spent = t.search.done+t.quotaFinding.spent, 0
 	}
 	return t.quotaFinding.status == Missed, err
@@ -256,7 +256,7 @@ func (c *Climb) overYear(p *Probe) error {
 		return refusal{design.Err}
 	}
 	s := &Search{options: c.options, goals: slices.Clone(c.limit.Goals), valid: []*Candidate{design}}
-	s.options.Progress, s.options.Work = nil, max(c.options.Work-c.done, c.options.Work/4)
+	s.options.Progress, s.options.Work = nil, max(c.options.Work-c.done, c.options.Work/yearMinDivisor)
 	for i, g := range s.goals {
 		s.goals[i].Yearly = g.available() && g.Value > 0 && g.Value < 1
 	}
@@ -270,9 +270,9 @@ func (c *Climb) overYear(p *Probe) error {
 			c.done += f.spent
 			e.LongRun, e.Why = f.status, f.why
 			p.uncounted = joinCaveats(p.uncounted, f.caveat)
-			// The next look would cost f.work again. Stop once this year has had a third of the simulation
-			// limit (heuristic), or would pass the overrun that unconfirmed allows.
-			spent := f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin
+			// The next look would cost f.work again.
+			withOverrun := c.options.Work + c.options.Work/overrunDivisor + year.WorkMin
+			spent := f.work > c.options.Work/yearMaxDivisor || c.done+f.work > withOverrun
 			concluded := f.status != Undecided || f.final
 			if concluded || spent {
 				break

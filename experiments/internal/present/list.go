@@ -42,6 +42,7 @@ func (p *Page) List(c Catalog) {
 	}
 }
 
+// overview prints each category with its number of entries, and the commands to try next.
 func (p *Page) overview(all []Subject) {
 	p.Paragraphs("A scenario is a YAML file that describes systems, their workload, the faults to inject, and what to measure. " +
 		"Run a built-in scenario, or write your own.")

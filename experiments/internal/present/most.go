@@ -105,6 +105,7 @@ func (c *Capacity) Take(all []*find.Limit) *find.Limit {
 	return highest
 }
 
+// limitOf converts the result of a search to its JSON form, and picks its bottleneck.
 func limitOf(l *find.Limit) limit {
 	out := limit{
 		Variant: l.Variant, Goal: goalsText(l.Goals), Status: l.Status, Path: l.Path, Unit: l.Unit,
@@ -294,7 +295,8 @@ func (c *Capacity) Tell(p *Page) {
 	p.probes(&c.limit)
 	p.Line("")
 	notes := slices.Concat(c.notes(c.isUnexplained()), assumedNotes(c.Assumed), laterCaveats(c.RankedCaveats))
-	if c.Best != nil && slices.ContainsFunc(c.Candidates, func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }) {
+	hadShorterRuns := func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }
+	if c.Best != nil && slices.ContainsFunc(c.Candidates, hadShorterRuns) {
 		notes = append(notes, "Some other values were measured in shorter runs, so their results may be optimistic.")
 	}
 	p.Verbatim(p.Wrap(strings.Join(append(notes, "Ranges are 95% confidence intervals. More: nines explain most"), " "), p.Style.Width))

@@ -204,7 +204,8 @@ func (v yearView) worstFinding() string {
 // reported as single points of failure.
 func (v yearView) gathered() (deployments []string) {
 	for _, m := range v.year.Modes {
-		if m.Deployment != "" && m.BadMinutes.Value > 0 && !isSinglePoint(m) {
+		podLossCausesDowntime := m.Deployment != "" && m.BadMinutes.Value > 0
+		if podLossCausesDowntime && !isSinglePoint(m) {
 			deployments = words.Once(deployments, m.Deployment)
 		}
 	}

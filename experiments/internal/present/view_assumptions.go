@@ -96,7 +96,7 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 }
 
 // knowsFlips reports whether break-even rates are meaningful: there is a goal, and a finished estimate
-// that rests mostly on observed downtime.
+// that is not far below its upper bound (see mostlyUnobserved).
 func (v yearView) knowsFlips() bool {
 	return v.year.Goal > 0 && !v.year.Interrupted && !mostlyUnobserved(v.year.Result)
 }

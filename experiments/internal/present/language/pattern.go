@@ -60,7 +60,7 @@ var verbatimTypes = map[string]*regexp.Regexp{
 var listPart = regexp.MustCompile(quoted + `|, | and `)
 
 // chineseListPart translates a match of listPart. A name in Latin letters stands out in a Chinese
-// sentence without numberedPlaceholder marks, so only a Chinese name keeps them.
+// sentence without quotation marks, so only a Chinese name keeps them.
 func chineseListPart(part string) string {
 	switch part {
 	case ", ":

@@ -54,8 +54,8 @@ func isReplaced(rule string, kind *experiments.System, registry *experiments.Reg
 // Usual returns the measures that are reported for a system by default.
 func Usual(s *experiments.Scenario, p *experiments.Placed) (texts []string) {
 	stronglyConsistent := p.Kind.Judgeable() && !p.Kind.Weak
-	servesSingleOperations := s.Called(p.Name) && !s.Transacts(p.Name)
-	if stronglyConsistent && servesSingleOperations {
+	mustBeLinearizable := stronglyConsistent && s.Called(p.Name) && !s.Transacts(p.Name)
+	if mustBeLinearizable {
 		texts = []string{"linearizable(%s)"}
 	}
 	if r, ok := p.Options.(experiments.Reporting); ok {

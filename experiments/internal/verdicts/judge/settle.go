@@ -9,8 +9,8 @@ import (
 	"nines/sim"
 )
 
-// Cause is a reason why a simulation has not reached a steady state. Higher values leave more
-// uncertain.
+// Cause is a reason why a simulation has not reached a steady state. The higher the value, the
+// less is known about what may still change.
 type Cause uint8
 
 // The causes.

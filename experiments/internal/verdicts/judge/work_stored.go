@@ -74,8 +74,10 @@ func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool
 func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
 		inOptionalSubtree := p.optional && id >= p.id && uint64(id-p.id) < uint64(p.ways)
-		callerCounts := callers == nil || slices.Contains(callers, p.caller.from)
-		if inOptionalSubtree && callerCounts {
+		if !inOptionalSubtree {
+			continue
+		}
+		if callers == nil || slices.Contains(callers, p.caller.from) {
 			return true
 		}
 	}

@@ -172,7 +172,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 				spared = append(spared, l.Target)
 				isBalancerAtSite := w.RoleOf(chosen.ID()) == "balancer" && chosen.Site() != experiments.Internet
 				if isBalancerAtSite || slices.Contains(system.Instance.Members(), chosen.ID()) {
-					unseen = "" + l.Target + " was not tested, because no fault can target that machine alone"
+					unseen = l.Target + " was not tested, because no fault can target that machine alone"
 				}
 				continue
 			}

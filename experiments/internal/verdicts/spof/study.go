@@ -232,9 +232,9 @@ func (s *Study) worthRepeating() []*Loss {
 	return s.losses
 }
 
-// repeat gives the selected failures as many runs as the event limit allows, but no more than most. It
+// repeat gives the selected failures as many runs as the event limit allows, up to runsWanted. It
 // does nothing if that is too few for a confidence interval.
-func (s *Study) repeat(losses []*Loss, most, events uint64, selected func(*Loss) bool) error {
+func (s *Study) repeat(losses []*Loss, runsWanted, events uint64, selected func(*Loss) bool) error {
 	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool {
 		// An outage because a whole system is down does not depend on the seed.
 		certainOutage := l.Outcome == Stops && (l.alone() || l.Sort == System)
@@ -245,7 +245,7 @@ func (s *Study) repeat(losses []*Loss, most, events uint64, selected func(*Loss)
 	for _, l := range losses {
 		round += l.trials[0].events
 	}
-	if runs := min(most, 1+events/round); runs >= runsForInterval {
+	if runs := min(runsWanted, 1+events/round); runs >= runsForInterval {
 		return s.tryEach(losses, int(runs))
 	}
 	return nil

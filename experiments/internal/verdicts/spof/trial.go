@@ -17,6 +17,9 @@ import (
 	"nines/sim/dist"
 )
 
+// transientDivisor excludes the first third of the time since the crash from the steady state (a heuristic).
+const transientDivisor = 3
+
 // sample is the result of one run of a failure.
 type sample struct {
 	Fate
@@ -269,7 +272,7 @@ func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pen
 	reaction = prospect.Pending(judge.Reacting, judge.Counting)
 	const cyclesMax = 10 // a heuristic
 	loopsForever := reaction.Cause == judge.Counting && prospect.Cycle > 0 && p.length() > max(time.Hour, cyclesMax*prospect.Cycle)
-	if loopsForever && p.assess(sim.Time(p.crashAt+p.length()/3)).Outcome == Stops {
+	if loopsForever && p.assess(sim.Time(p.crashAt+p.length()/transientDivisor)).Outcome == Stops {
 		reaction = judge.Pending{} // a crash loop never settles, and the outage has lasted many cycles
 	}
 	if p.catchesUp(prospect.Waiting) && reaction.Cause == judge.Settled {
@@ -321,7 +324,7 @@ func (p *pairedRun) catchesUp(waiting int64) bool {
 // steadyFrom returns when the steady state begins: one deadline after the systems settled, and never
 // within the first third of the time since the crash.
 func (p *pairedRun) steadyFrom(settled sim.Time) sim.Time {
-	return max(min(settled, p.now()).Add(p.deadline), sim.Time(p.crashAt+p.length()/3))
+	return max(min(settled, p.now()).Add(p.deadline), sim.Time(p.crashAt+p.length()/transientDivisor))
 }
 
 // assessSince returns the verdict on the steady state. There is none until that state has lasted for several

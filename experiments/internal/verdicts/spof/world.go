@@ -19,7 +19,7 @@ const tolerationMax = time.Hour
 
 // trackedWorld is a simulation that advances on demand and tracks the result of every operation.
 type trackedWorld struct {
-	mutex        sync.Mutex // held by each, because parallel runs share a baseline
+	mutex        sync.Mutex // held by the method each, because parallel runs share a baseline
 	world        *experiments.World
 	driver       *trial.Driver
 	results      [][]judge.Result // indexed by workload and journal entry

@@ -132,10 +132,12 @@ func ofPrimary(s subject) form {
 		behind = fmt.Sprintf("load.%[1]s.open * (1 - load.%[1]s.reads) * SYSTEM.lag", s.Loads[writer].Name)
 	}
 	byChecks := s.key("route.by").Text == "checks" && s.suffers("crash")
+	lagsAndCrashes := behind != "" && s.suffers("crash")
+	lagsWithoutFaults := behind != "" && len(s.Faults) == 0
 	switch name := s.Measure.Name; {
-	case name == "lost" && behind != "" && s.suffers("crash"):
+	case name == "lost" && lagsAndCrashes:
 		return form{behind, "one crash loses the writes that were not yet shipped"}
-	case name == "stale" && behind != "" && len(s.Faults) == 0:
+	case name == "stale" && lagsWithoutFaults:
 		return form{"1 - exp(-" + behind + ")", "reads of a single key at a standby"}
 	case name == "failover" && s.Args["step"] == "reroute" && byChecks:
 		return form{checks + "0s)", "a standby is promoted before the health checks fail"}
