@@ -24,7 +24,6 @@ func TestReadme(t *testing.T) {
 
 	for _, found := range unchecked(projectFile(t, "README.md"),
 		"Go "+captured(t, `\ngo (\d+\.\d+)`, projectFile(t, "go.mod"))+" or later",
-		"about "+captured(t, `first picture after about (\d+) s`, projectFile(t, "docs/evidence/performance.md"))+" s on two cores",
 	) {
 		t.Errorf("README.md has %q, which is wrong or which no test checks", found)
 	}
