@@ -64,7 +64,7 @@ was, and 3 if too little could be checked. See nines explain hunting.`,
 	flags.Var(countFlag(&h.worlds), "worlds", "number of random fault schedules to run; no time limit unless --budget is given")
 	flags.Var(nameFlag(&h.variant), "variant", "only this variant")
 	flags.Var(seedFlag(&h.seed), "seed", "seed of the first fault schedule; later schedules count up from it")
-	flags.Var(settingsFlag(&h.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.Var(settingsFlag(&h.settings), "set", "override a scenario value, as in systems.db.replicas=5; may be repeated")
 	flags.VarP(folderFlag(&h.into), "out", "o", "write found.yaml to this folder (default: a new one in results/)")
 	flags.BoolVar(&h.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&h.quiet, "quiet", "q", false, "no progress on standard error, only warnings")

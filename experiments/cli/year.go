@@ -80,7 +80,7 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	assumeRatesFlag(command, &y.assumeRates)
 	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two cores; more narrows the confidence intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
-	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "assumed time until an operator ends an overload collapse")
+	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "assumed duration of an overload collapse that no trial has shown")
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping ahead")
 	y.junit.declare(flags, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)

@@ -401,7 +401,9 @@ func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Pa
 			table = append(table, param.Param{Name: verb.Name, Value: d.transaction(step), Doc: "the operation: a transaction, written as in `schedule` but without transaction numbers: r(x) w(y=5). The step w(y=5)@2s is due 2 s after the transaction begins"})
 			continue
 		}
+		does := verb.Does
 		if verb.Each != nil {
+			does = strings.ReplaceAll(does, "KEY", "these keys")
 			key = param.Custom("list of keys", func(n *document.Node) {
 				var keys []uint64
 				for _, item := range d.List(n) {
@@ -414,7 +416,7 @@ func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Pa
 				step.Key, step.More, step.Verb = keys[0], keys[1:], verb
 			})
 		}
-		table = append(table, param.Param{Name: verb.Name, Value: key, Doc: "the operation: its client " + meaning.Replace(verb.Does)})
+		table = append(table, param.Param{Name: verb.Name, Value: key, Doc: "the operation: its client " + meaning.Replace(does)})
 	}
 	return table
 }

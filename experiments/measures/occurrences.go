@@ -64,7 +64,7 @@ func occurrenceMeasures() []*experiments.Measure {
 			Title:   "PERCENTILE duration of AN-EVENT",
 			Example: "duration(repair, p50)",
 			Doc: "The duration of an event, as a mean or a percentile. A percentile is computed for each run, and then averaged. Only events that ended by themselves during the run count. " +
-				"Unfinished events can make the value too low. If the value depends on them, and they have outlasted all finished events or are most of the events above the value, an expectation such as `< 10s` cannot be met. In that case, or if a run has few events, use the measure `recovery`." + ofEvents},
+				"Unfinished events can make the value too low. If they affect it, an upper limit such as `< 10s` cannot be met in two cases: they have already lasted longer than all finished events, or most events longer than the reported value are unfinished. In those cases, or if a run has few events, use the measure `recovery`." + ofEvents},
 		{Name: "mtbf", Args: eventOrOutage, Unit: experiments.Between, Whole: true, Check: checkEventOrOutage, Evaluate: timeBetween, Gather: gatherHappenings,
 			Clause:  "the mean time from one EVENT to the next WHEN was VALUE",
 			Label:   "time from one EVENT to the next WHEN",
