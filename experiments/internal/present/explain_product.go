@@ -49,6 +49,7 @@ func (p *Page) productsOf(c Catalog, s *experiments.System) {
 // productScreen prints the introduction to a product.
 func (p *Page) productScreen(one *product.Product) {
 	const aboutColumns, noteColumns = 4 * screenColumns, 2 * screenColumns // the lines that a screen can spare
+	const limitationColumns = 300                                          // four lines, less the space that wrapping leaves at their ends
 	in := intro.OfProduct(one)
 	p.screen(
 		func(p *Page) { p.Paragraphs(shortened(standsFor(one)+". "+one.About, aboutColumns)) },
@@ -58,7 +59,7 @@ func (p *Page) productScreen(one *product.Product) {
 		func(p *Page) {
 			p.Paragraphs(shortened(measuredText(one), noteColumns))
 			if len(one.Differences) > 0 {
-				p.Paragraphs(shortened("Limitation: "+one.Differences[0].Text, aboutColumns))
+				p.Paragraphs(shortened("Limitation: "+one.Differences[0].Text, limitationColumns))
 			}
 			p.Paragraphs(fmt.Sprintf("`%s` lists %s and %s.", p.program.Command("explain", one.Name, "-v"),
 				words.Count(len(one.Settings), "setting"), words.Count(len(one.Differences), "known limitation")))
