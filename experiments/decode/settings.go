@@ -58,6 +58,9 @@ func whyIdle(path string, changes []document.Change, idle map[string]func() stri
 // have dots and several spellings, so each value goes where the tree has that setting already.
 func (d *decoder) overlaySettings(tree *document.Node, change document.Entry) *document.Node {
 	steps := strings.Split(change.Key.Text, ".")
+	if steps[0] == "study" {
+		return d.overlayStudy(tree, change)
+	}
 	if steps[0] != "systems" || len(steps) > 2 && steps[2] != "settings" {
 		return d.Apply(tree, change)
 	}
