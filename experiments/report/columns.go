@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -105,8 +106,15 @@ func (c column) headings(oneFault bool) (head, sub string) {
 	name, rest, _ := strings.Cut(strings.TrimSuffix(c.expression.Text, ")"), "(")
 	first, rest, more := strings.Cut(rest, ", ")
 	head = name + "(" + first + ")"
-	if c.scale.Unit != "" {
-		head += ", " + strings.TrimSpace(c.scale.Unit)
+	unit := strings.TrimSpace(c.scale.Unit)
+	if denominator, isRate := strings.CutPrefix(unit, "a "); isRate {
+		unit = "per " + denominator
+	}
+	if unit != "" && unit != name {
+		head += ", " + unit
+	}
+	if more {
+		rest = cmp.Or(withoutDefaults(c.expression, rest), "overall")
 	}
 	if when := c.expression.Args["when"]; when != "" && oneFault {
 		part, _, _ := strings.Cut(when, " ")
@@ -117,6 +125,23 @@ func (c column) headings(oneFault bool) (head, sub string) {
 		rest = "overall"
 	}
 	return head, rest
+}
+
+// withoutDefaults rewrites a list of arguments for a heading, where a bare "2s, 3" explains nothing.
+// It omits durations and counts that have their default, and names those that override one: "tau=2s".
+func withoutDefaults(e experiments.Expression, list string) string {
+	texts := strings.Split(list, ", ")
+	for _, arg := range e.Measure.Args {
+		isThreshold := arg.Default != "" && (arg.Type == experiments.ArgSpan || arg.Type == experiments.ArgCount)
+		switch i := slices.Index(texts, e.Args[arg.Name]); {
+		case !isThreshold || i < 0:
+		case texts[i] == arg.Default:
+			texts = slices.Delete(texts, i, i+1)
+		default:
+			texts[i] = arg.Name + "=" + texts[i]
+		}
+	}
+	return strings.Join(texts, ", ")
 }
 
 // width is what the column takes in the table.

@@ -35,8 +35,8 @@ func (a *answer) caveats(some ...caveat.Caveat) {
 
 // Conclusion returns what came out, in a sentence or two with the run's own numbers:
 // what the author of the scenario says, as long as all that was expected is met, or else
-// what the primary measure says. The latter begins with the work that was answered and not done.
-// If runs have collapsed, that stands before either.
+// what the primary measure says. The latter follows a violated check, and the work that was
+// answered and not done. If runs have collapsed, that stands before either.
 func Conclusion(r *run.Result) string { return ConclusionIn(English{}, r) }
 
 // ConclusionIn is like Conclusion, with each sentence translated by the Text of a language.
@@ -48,17 +48,17 @@ func ConclusionIn(l Language, r *run.Result) string {
 		return caveat.Paragraph(l.Text, append(collapsed(r), said)...)
 	}
 	a := &answer{result: r}
-	primary := a.primary()
-	said, ok := a.goal(primary)
-	if !ok {
+	primary, work := a.headline(), unfulfilled(r)
+	said, hasGoal := a.goal(primary)
+	caveatSaysIt := len(r.Variants) == 1 && work != nil && work[0].Parts[0] == primary.Text
+	switch period, standsOut := a.notablePeriod(primary); {
+	case hasGoal:
+	case !caveatSaysIt:
 		said = a.compared(primary)
+	case standsOut:
+		said = a.compared(period.Expression)
 	}
-	work := unfulfilled(r)
-	saysOnlyThePrimary := !ok && len(r.Variants) == 1 && a.meanwhile(primary) == ""
-	if saysOnlyThePrimary && work != nil && work[0].Parts[0] == primary.Text { // the caveat begins with the same number
-		said = ""
-	}
-	return caveat.Paragraph(l.Text, append(collapsed(r), work.After(""), said)...)
+	return caveat.Paragraph(l.Text, append(collapsed(r), a.violation(primary), work.After(""), said)...)
 }
 
 func isJudged(v run.Variant) bool { return judge.Unmodelled(v.Scenario) == nil }
@@ -96,7 +96,7 @@ func plain(m run.Metric) string {
 	if m.Expression.Unit() == experiments.Judgement {
 		return fmt.Sprintf("violated in %d of %s", m.Violated, words.Count(m.Holds+m.Violated+m.Undecided, "run"))
 	}
-	c := ScaleFor(m)
+	c := sentenceScale(m)
 	if m.Expression.Measure.Counts != "" {
 		c.Unit = ""
 	}
@@ -167,22 +167,14 @@ func (a *answer) goal(primary experiments.Expression) (text string, ok bool) {
 // namedMax is how many values, or points, a conclusion names.
 const namedMax = 3
 
-// meanwhile says what a fault did to the primary measure of a single system, if that is of
+// meanwhile says what the worst fault did to the primary measure of a single system, if that is of
 // the whole run: users do not remember the average.
 func (a *answer) meanwhile(primary experiments.Expression) string {
-	if len(a.result.Variants) > 1 || primary.Args["when"] != "" {
+	m, ok := a.notablePeriod(primary)
+	if !ok {
 		return ""
 	}
-	overall, _ := a.result.Variants[0].Metric(primary.Text)
-	for _, m := range a.result.Variants[0].Metrics {
-		when := m.Expression.Args["when"]
-		same := m.Expression.Measure == primary.Measure && distance(primary, m.Expression) == 1 && m.Expression.Args["load"] == primary.Args["load"]
-		other := m.Interval.High < overall.Interval.Value || m.Interval.Low > overall.Interval.Value
-		if same && m.Runs > 0 && strings.HasPrefix(when, "during ") && other {
-			return ", and " + plain(m) + " during " + strconv.Quote(judge.FaultIn(m.Expression))
-		}
-	}
-	return ""
+	return ", and " + plain(m) + " during " + strconv.Quote(judge.FaultIn(m.Expression))
 }
 
 // plural is what the parts of a result are.
@@ -228,7 +220,7 @@ func (a *answer) compared(primary experiments.Expression) string {
 	if between := len(groups) - 2; len(groups) > namedMax || a.result.Study && between > 0 {
 		order := func(x, y level) int { return cmp.Compare(x.value, y.value) }
 		groups = []level{slices.MinFunc(groups, order), slices.MaxFunc(groups, order)}
-		rest = fmt.Sprintf("; %s in between", words.Count(between, "other value")+" "+words.Agree(between, "lies", "lie"))
+		rest = "; all other results lie between these two"
 	}
 	var parts []string
 	for i, g := range groups {
@@ -241,7 +233,10 @@ func (a *answer) compared(primary experiments.Expression) string {
 		case len(groups) == 1 && len(g.names) > namedMax:
 			where = fmt.Sprintf(" in all %d %s", len(g.names), a.plural())
 		case a.result.Study:
-			where = " with " + words.Some(g.names, 1)
+			where = " with " + g.names[0]
+			if others := len(g.names) - 1; others > 0 {
+				where += " and " + words.Count(others, "other configuration")
+			}
 		}
 		if g.names[0] != "" && len(a.result.Variants) > 1 {
 			said += where

@@ -136,3 +136,29 @@ func TestPreciseTimesHaveFewDigits(t *testing.T) {
 		t.Errorf("a sentence has %s, and a table %s", said, cell)
 	}
 }
+
+func TestSentencesUseLongUnits(t *testing.T) {
+	for d, want := range map[time.Duration]string{90 * time.Second: "90 s", 28 * time.Minute: "28 min", 3 * time.Hour: "3 h"} {
+		if got := plain(metricOf(experiments.Span, times(5, experiments.Quantity{Num: int64(d)})...)); got != want {
+			t.Errorf("%v: %s, want %s", d, got, want)
+		}
+	}
+}
+
+func TestHeadingsOmitWhatExplainsNothing(t *testing.T) {
+	thresholds := &experiments.Measure{Args: []experiments.Arg{
+		{Name: "tau", Type: experiments.ArgSpan, Default: "1s"},
+		{Name: "k", Type: experiments.ArgCount, Default: "3"},
+	}}
+	for _, c := range []struct{ text, tau, unit, head, sub string }{
+		{"downtime(users, 1s, 3)", "1s", " s", "downtime(users), s", "overall"},
+		{"downtime(users, 2s, 3)", "2s", " s", "downtime(users), s", "tau=2s"},
+		{"connections(db)", "", " connections", "connections(db)", ""},
+		{"price(pool)", "", " a TB-month", "price(pool), per TB-month", ""},
+	} {
+		e := experiments.Expression{Text: c.text, Measure: thresholds, Args: experiments.Arguments{"tau": c.tau, "k": "3"}}
+		if head, sub := (column{expression: e, scale: Scale{Unit: c.unit}}).headings(true); head != c.head || sub != c.sub {
+			t.Errorf("%s: %q above %q", c.text, head, sub)
+		}
+	}
+}

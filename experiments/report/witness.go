@@ -57,7 +57,7 @@ func reasons(r *run.Result, verdict experiments.Verdict) (all []string) {
 			if k < 0 || len(runs[k].Quantities[j].Witness) > 0 || verdict == experiments.Undecided && m.Violated > 0 {
 				continue
 			}
-			what := "not " + m.Expression.Text
+			what := m.Expression.Text + " is violated"
 			if verdict == experiments.Undecided {
 				what = m.Expression.Text + " is undecided"
 				if v.Name() != "" {
