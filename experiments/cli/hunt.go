@@ -188,7 +188,7 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 	stop := h.catchInterrupts()
 	defer stop.release()
 	defer collectFor(file.Variants[0].Memory())()
-	p, start := h.newProgress("worlds", max(1, h.worlds)), time.Now()
+	p, start := h.newProgress("fault schedules", max(1, h.worlds)), time.Now()
 	defer p.end()
 	result, err := hunt.Hunt(file, hunt.Options{
 		Registry: h.registry, Seed: h.seed, Worlds: h.worlds, Workers: int(h.workers), Probe: true,

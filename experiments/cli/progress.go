@@ -55,7 +55,7 @@ func (a *app) newProgress(what string, total int64) *progress {
 
 // newBudgetProgress counts per cent of the budget of a search that ends when its answer is clear.
 func (a *app) newBudgetProgress() *progress {
-	p := a.newProgress("episodes", 100)
+	p := a.newProgress("trials", 100)
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	p.ofBudget = true
@@ -141,7 +141,7 @@ func (p *progress) tell(elapsed time.Duration) string {
 		return fmt.Sprintf("%s: %d%% of the simulation limit", p.step, done)
 	}
 	if done == 0 {
-		return "the first " + what + " are under way"
+		return "working on the first " + what
 	}
 	if total < done { // it is not known
 		return fmt.Sprintf("%d %s so far", done, what)

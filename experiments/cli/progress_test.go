@@ -16,7 +16,7 @@ func TestTheBarFitsTheTerminal(t *testing.T) {
 		{4, 10, report.Style{Width: 60, Unicode: true}, "|████      | 4 of 10 runs, about 12s to go"},
 		{10, 10, report.Style{Width: 22}, "|=====| 10 of 10 runs"},
 		{1, 3, report.Style{}, "|==========                    | 1 of 3 runs, about 16s to go"},
-		{0, 0, report.Style{Width: 40}, "|     | the first runs are under way"},
+		{0, 0, report.Style{Width: 40}, "|     | working on the first runs"},
 	} {
 		p := progress{done: c.done, total: c.total, what: "runs"}
 		if got := p.bar(c.style, 8*time.Second); got != c.want {

@@ -13,7 +13,7 @@ var (
 	Percentile = experiments.Arg{Name: "percentile", Type: experiments.ArgPercentile, Optional: true}
 
 	loadsArg = experiments.Arg{Name: "load", Type: experiments.ArgLoads}
-	kindArg  = experiments.Arg{Name: "kind", Type: experiments.ArgKind, Optional: true}
+	kindArg  = experiments.Arg{Name: "kind", Type: experiments.ArgKind, Optional: true, Doc: "`reads`, `writes`, or the name of an endpoint that the workload calls"}
 
 	// An outage is at least so long and hits at least so many operations.
 	tauArg   = experiments.Arg{Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1s", Doc: "the minimum duration of an outage"}

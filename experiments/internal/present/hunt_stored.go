@@ -109,6 +109,8 @@ func (w *Witness) violation(seen *experiments.Observation, broken []trace.Violat
 
 func (w *Witness) outcome() string {
 	switch {
+	case strings.HasPrefix(w.Found.Rule, "invariants("): // the measure's name is the noun
+		return "violated " + w.Found.Rule
 	case w.Found.Rule != "":
 		return "violated the invariant " + w.Found.Rule
 	case w.Found.Why != "":
