@@ -8,7 +8,7 @@ import (
 )
 
 // overlayStudy applies a change below the key study. A variant is itself a list of changes, so a ~ inside
-// one has two meanings. If the variant gives that key a value, the ~ removes the value from the variant.
+// one has two meanings. If the variant already has that key, the ~ removes it from the variant.
 // Otherwise the variant keeps the ~, and removes the key from the scenario, as it does in a file.
 func (d *decoder) overlayStudy(tree *document.Node, change document.Entry) *document.Node {
 	// Apply consumes every ~, so those to keep pass through it as texts.
@@ -16,7 +16,7 @@ func (d *decoder) overlayStudy(tree *document.Node, change document.Entry) *docu
 	var protect func(path []string, old, value *document.Node) *document.Node
 	protect = func(path []string, old, value *document.Node) *document.Node {
 		inVariant := len(path) > 3 && path[1] == "variants" // study.variants.NAME.KEY
-		isRemoval := value.Kind == document.Null && (old == nil || old.Kind == document.Null)
+		isRemoval := value.Kind == document.Null && old == nil
 		if inVariant && isRemoval {
 			standIn := *value
 			standIn.Kind = document.Text

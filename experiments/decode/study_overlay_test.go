@@ -22,7 +22,7 @@ measure: {to: 3s}
 		{"", removal, 0},
 		{"", "study={variants: {a: {faults: {down: ~}}}}", 0},
 		{"", "study.variants.a.faults.down=~", 0},
-		{"study: {variants: {a: {faults.down: ~}}}", removal, 0},
+		{"study: {variants: {a: {faults.down: ~}}}", removal, 1},
 		{"study: {variants: {a: {faults.down: {at: 2s}}}}", removal, 1},
 	} {
 		f, err := decode.File("a.yaml", []byte(scenario+c.study), []string{c.setting}, systems.Builtin())
