@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"math"
 	"slices"
 )
@@ -17,6 +18,8 @@ type Budget struct {
 	Bounds                  []Row // totals of which only High is known
 	PartBounds              []Row // parts of which only High is known
 	Shares                  []BudgetShare
+
+	Names map[string]string // what is drawn instead of the name of a row; the table keeps the name
 }
 
 // BudgetShare is a further panel of a Budget, to which the limit does not apply.
@@ -30,7 +33,7 @@ func (b Budget) compose(width float64) *sheet {
 	p := newPage(b.Title, width)
 	bars := func(rows []Row) (all []bar) {
 		for _, r := range rows {
-			all = append(all, Axis{}.bar(r.Name, r.Value, b.Provenance))
+			all = append(all, Axis{}.bar(cmp.Or(b.Names[r.Name], r.Name), r.Value, b.Provenance))
 		}
 		return all
 	}
@@ -43,7 +46,7 @@ func (b Budget) compose(width float64) *sheet {
 	}
 	bounds := func(rows []Row) (all []bar) {
 		for _, r := range rows {
-			bound := Axis{}.bar(r.Name, exact(min(r.Value.High, b.longestBound())), b.Provenance)
+			bound := Axis{}.bar(cmp.Or(b.Names[r.Name], r.Name), exact(min(r.Value.High, b.longestBound())), b.Provenance)
 			bound.words, bound.beyond, bound.isCut = "≤ "+label(r.Value.High), -1, r.Value.High > b.longestBound()
 			all = append(all, bound)
 		}

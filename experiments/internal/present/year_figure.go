@@ -22,7 +22,8 @@ func (y *AllYears) Figure() figures.Drawn {
 	if unit != badMinutes {
 		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
 	}
-	// The name of the bound is also a value in risks.csv, which scripts may match, so it must not change.
+	// Scripts may match the names of the total and the bound in risks.csv, so only the drawing rewords them.
+	const total = "all risks"
 	parts, unseen := "failure mode", "a collapse never seen"
 	if len(best.Modes) == 0 { // a folder of 1.0.0 or earlier has no failure modes
 		parts = "risk"
@@ -53,7 +54,7 @@ func (y *AllYears) Figure() figures.Drawn {
 	}
 	with := "with "
 	if len(all) == 1 {
-		f.Totals[0].Name = "all risks"
+		f.Totals[0].Name = total
 	} else {
 		with, f.PartsLabel = best.Variant+" with ", best.Variant+": "+f.PartsLabel
 	}
@@ -65,6 +66,7 @@ func (y *AllYears) Figure() figures.Drawn {
 		}
 	}
 	f.Bounds = []plots.Row{row(with+unseen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
+	f.Names = map[string]string{total: "all faults", with + unseen: with + "unobserved failures"}
 	for _, part := range yearRows(best.Result) {
 		if part.noInterval {
 			part.BadMinutes.Low = math.NaN()
