@@ -20,6 +20,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/cli"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/systems"
@@ -195,7 +196,7 @@ func explainsAsStored(t *testing.T, registry *experiments.Registry, dir string, 
 	}
 	for _, p := range slices.Concat(want.Variants, want.Points) {
 		for text, number := range p.Metrics {
-			if number.Value != "" && !regexp.MustCompile(regexp.QuoteMeta(text)+` .*`+regexp.QuoteMeta(number.Method)).MatchString(out) {
+			if number.Value != "" && !regexp.MustCompile(regexp.QuoteMeta(text)+` .*`+regexp.QuoteMeta(method.Display(number.Method))).MatchString(out) {
 				t.Errorf("explain does not show %s by %q", text, number.Method)
 			}
 		}
@@ -207,6 +208,20 @@ var (
 	conclusionOnPage = regexp.MustCompile(`<p class="conclusion">[^<]*`)
 )
 
+// inReleasedWords turns a generated conclusion into the wording that releases up to 1.0.0 stored.
+var inReleasedWords = strings.NewReplacer(
+	"&#34;", "",
+	"requests from", "the operations of",
+	"succeeded within the deadline", "were answered in time",
+	"in variants", "with",
+	"in variant", "with",
+	"response time of", "time of a request at",
+	"The probability of", "The chance of",
+	"configurations meets", "points has",
+	"were completed", "were fulfilled",
+	"the other runs stayed at", "the rest held",
+).Replace
+
 func plotsAsStored(t *testing.T, registry *experiments.Registry, dir string, stored map[string]string) {
 	out, _ := endsWith(t, cli.Met, registry, "plot", dir)
 	written := strings.Split(strings.TrimSpace(out), "\n")
@@ -215,7 +230,7 @@ func plotsAsStored(t *testing.T, registry *experiments.Registry, dir string, sto
 	if !slices.Equal(verdictOnPage.FindAllString(was, -1), verdictOnPage.FindAllString(is, -1)) {
 		t.Errorf("the page has the verdicts %v, and had %v", verdictOnPage.FindAllString(is, -1), verdictOnPage.FindAllString(was, -1))
 	}
-	if !strings.Contains(is, conclusionOnPage.FindString(was)) {
+	if !strings.Contains(inReleasedWords(conclusionOnPage.FindString(is)), conclusionOnPage.FindString(was)) {
 		t.Errorf("the page concludes %s, and concluded %s", conclusionOnPage.FindString(is), conclusionOnPage.FindString(was))
 	}
 	// The ninth digit of a stored number is rounded, which shows in another unit.

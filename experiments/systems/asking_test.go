@@ -332,7 +332,7 @@ systems: {db: {kind: service}}
 load: {users: {calls: db, open: 10/s}}
 measure: {to: 5s, report: [lost(db)]}
 `), nil, systems.Builtin())
-	if want := "db is a service: only a register, a primary, a quorum, "; err == nil || !strings.Contains(err.Error(), want) {
+	if want := "\"db\" is a service: only a register, a primary, a quorum, "; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v, want %q", err, want)
 	}
 }

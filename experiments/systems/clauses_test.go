@@ -24,7 +24,7 @@ func TestClausesSayEverything(t *testing.T) {
 			t.Errorf("%s has no clause with its value: %q", m.Name, m.Clause)
 		}
 		clause := strings.NewReplacer("AN-EVENT", "EVENT", "EVENTS", "EVENT", "UNITS", "EVENT").Replace(m.Clause)
-		words := strings.FieldsFunc(clause, func(r rune) bool { return r == ' ' || r == ',' })
+		words := strings.FieldsFunc(clause, func(r rune) bool { return strings.ContainsRune(` ,"(`, r) })
 		ofEvents := slices.Contains(words, "EVENT") // which says the system or the load, too
 		for _, a := range m.Args {
 			name := strings.ToUpper(a.Name)

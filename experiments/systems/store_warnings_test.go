@@ -32,7 +32,7 @@ measure: {to: 1s}`
 		"primary, replicas: 5, ack: 2":                               "",
 		"primary, replicas: 9, ack: 2":                               "Set ack: 3",
 		"primary, replicas: {A: 2, B: 3}":                            "Set ack: 2",
-		"primary, replicas: {A: 2, B: 2}":                            "no majority",
+		"primary, replicas: {A: 2, B: 2}":                            "not a majority",
 		"coordinator, timing: zookeeper":                             "",
 		"coordinator, sync-limit: 2":                                 "timing is not zookeeper",
 		"coordinator, timing: zookeeper, heartbeat: 10ms":            "timing is zookeeper",

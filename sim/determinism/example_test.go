@@ -45,7 +45,7 @@ func ExampleRules() {
 		fmt.Printf("%-11s  %s\n", rule.Name, rule.Why)
 	}
 	// Output:
-	// clock        the wall clock differs from run to run; virtual time does not
+	// clock        the wall clock differs from run to run; simulated time does not
 	// random       draws that are not addressed by seed and purpose cannot be repeated
 	// concurrency  the Go scheduler decides who goes first, and decides anew each time
 	// environment  files, sockets, process and runtime state belong to one machine

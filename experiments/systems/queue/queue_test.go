@@ -91,7 +91,7 @@ func TestWrongParameters(t *testing.T) {
 		"systems.jobs.calls.workers.fallback=true":                   "nobody has handled",
 		"systems.jobs.poison=101%":                                   "poison",
 		"systems.jobs.calls.workers.do=eat":                          "system \"workers\" does not support the operation eat",
-		"systems.jobs.calls.workers.budget=10%":                      "say retry",
+		"systems.jobs.calls.workers.budget=10%":                      "also set `retry`",
 		"load.users.asks={read: 100%}":                               "known here: publish",
 	} {
 		_, err := decode.File("test.yaml", []byte(failing), []string{setting}, registry())

@@ -193,7 +193,7 @@ func TestWrongLevels(t *testing.T) {
 		{"x:6:40: the consistency level \"any\" is only for writes", "deadline: 5s", "read-level: any"},
 		{"x:5:53: expected any, one, quorum", "store: {}", "store: {write-level: most}"},
 		{"x:6:77: expected any, one", "write: 0", "write: 0, level: 3"},
-		{"x:6:40: store is a register", "deadline: 5s", "read-level: one", "quorum", "register"},
+		{"x:6:40: system \"store\" is of kind register", "deadline: 5s", "read-level: one", "quorum", "register"},
 		{"x:6:40: system \"web\" forwards operations to no store", "deadline: 5s", "read-level: one", "store: {}", ""},
 	} {
 		text := strings.NewReplacer(append(c[1:], "delete", "read")...).Replace(tiers)

@@ -61,7 +61,7 @@ func TestEndlessCallsShowTheirCircle(t *testing.T) {
 		{"{do: inner}", "{do: inner}, nobody: {}", "nobody"},
 		{"cores: 4", "calls: {b: {}}", "b → a.inner → b"},
 		{"{b: {}}", "{b: {fallback: a}}", ":4:99: system \"a\" calls itself (a.outer → a.outer)"},
-		{"  a: {", "  q: {kind: queue, calls: {a: {}}}\n  a: {calls: {q: {}}, ", "a.inner → q → a.inner: these calls would never end; a request that names no endpoint of \"a\" goes to its first endpoint"},
+		{"  a: {", "  q: {kind: queue, calls: {a: {}}}\n  a: {calls: {q: {}}, ", "(a.inner → q → a.inner): these calls would never end; a request that names no endpoint of \"a\" goes to its first endpoint"},
 		{"{b: {}}}}}", "{s: {}}}}}\n  s: {kind: saga, steps: {b: {}}}", "s → b → a → s): a system of kind saga cannot be part of a call cycle"},
 	} {
 		_, err := decode.File("wrong.yaml", []byte(strings.Replace(circle, c.old, c.wrong, 1)), nil, systems.Builtin())

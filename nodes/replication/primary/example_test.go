@@ -96,7 +96,7 @@ func ExampleOptions_Validate() {
 	fmt.Println(primary.Options{Hear: primary.HearNone, Lease: time.Second}.Validate())
 	// Output:
 	// <nil>
-	// a lease of 1s binds nobody where a candidate need not hear a quorum
+	// a lease of 1s cannot prevent a second primary unless a candidate needs the votes of a quorum
 }
 
 // Of two epochs the one of the later round counts; of two logs, the one whose

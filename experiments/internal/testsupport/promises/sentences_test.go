@@ -23,6 +23,7 @@ var mayReadSentences = map[string]string{
 	"experiments/internal/platform/cluster/":                "messages of Slurm and Kubernetes",
 	"experiments/systems/etcd/failover/main.go":             "the log of real etcd",
 	"experiments/internal/verdicts/method/released.go":      "old folders",
+	"experiments/internal/verdicts/method/display.go":       "methods as JSON stores them",
 	"experiments/results/format.go":                         "old folders",
 	"experiments/internal/present/find_format1.go":          "old folders",
 	"experiments/internal/present/stored_sentences.go":      "old folders",
