@@ -79,8 +79,12 @@ type options struct {
 }
 
 func (o *options) Params() []param.Param {
-	d := &o.Defects
-	return slices.Concat([]param.Param{
+	return slices.Concat(o.replicationParams(), o.failoverParams(), o.otherParams(),
+		o.successionParams(), o.lagParams(), o.switchoverParams(), o.copies.params())
+}
+
+func (o *options) replicationParams() []param.Param {
+	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all majority", protocol.AckNone, protocol.AckOne, protocol.AckAll, ackMajority), &o.acks), Default: "one", Idle: o.alone,
 			Doc: "how many standbys must have a write on disk before it is acknowledged: `none` (asynchronous replication), `one` " +
@@ -119,6 +123,11 @@ func (o *options) Params() []param.Param {
 			Doc: "which writes are visible to a read, unless the caller sets `read-level`; `committed`: writes that the serving machine " +
 				"knows to be acknowledged; `local`: all writes that the machine has, even one that timed out or will be rolled back; `received`: like " +
 				"`committed` on the primary, and like `local` on a standby. Default: committed"},
+	}
+}
+
+func (o *options) failoverParams() []param.Param {
+	return []param.Param{
 		{Name: "heartbeat", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
 		{Name: "detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "the failure detector: how a standby decides " +
 			"that the primary has failed"},
@@ -145,6 +154,12 @@ func (o *options) Params() []param.Param {
 		{Name: "lease", Value: param.Duration(&o.Lease, 0, param.Day), Default: "0s",
 			Doc: "the leader lease: how long the primary may serve after a majority has responded to it. That majority promotes no other " +
 				"machine during the lease. 0s: no lease"},
+	}
+}
+
+func (o *options) otherParams() []param.Param {
+	d := &o.Defects
+	return []param.Param{
 		{Name: "deduplicate", Value: param.Int(&o.Deduplicate, 0, 1_000_000), Default: "0",
 			Doc: "how many recent operations the store remembers in order to deduplicate retries, like MongoDB's retryable writes. A " +
 				"retry of a remembered operation gets the original response and is not applied again. A retry of an older operation is treated as new. " +
@@ -162,7 +177,7 @@ func (o *options) Params() []param.Param {
 		o.ConnectionsParam(),
 		o.demotedParam(),
 		o.reconnectParam(),
-	}, o.successionParams(), o.lagParams(), o.switchoverParams(), o.copies.params())
+	}
 }
 
 // Deduplicates tells whether attempts of one operation are one to the store.

@@ -55,7 +55,7 @@ func (o *options) successionParams() []param.Param {
 				"never"},
 		{Name: "when-full", Value: param.Choice(&o.staysFull, "fail-over stay", false, true), Idle: o.withoutOwnFailover,
 			Doc: "what happens when a full disk stops the primary; `fail-over`: a standby replaces it; `stay`: it still counts as " +
-				"healthy, so there is no failover and the outage lasts until space is freed. Default: fail-over"},
+				"healthy, so there is no failover and the outage lasts until space is freed. Default: `fail-over`"},
 		{Name: "persist", Value: param.Group(&o.persist, "kind"), Default: "sync", Doc: "when a write reaches a machine's disk"},
 	}
 }

@@ -22,7 +22,7 @@ var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
 //	{parts}      a, b and c; for key paths and measures
 //	{names}      "a", "b" and "c"; for names that the user chose
 //	{few}        like {parts}, but at most fewNames of them
-//	{few names}  like {names}, but at most fewNames of them
+//	{few-names}  like {names}, but at most fewNames of them
 //	{rules}      the parts with semicolons, because an expectation may contain commas
 //	{is|are}     the form that agrees with the number of parts
 //	{1}          the first value
@@ -37,7 +37,7 @@ func (c Caveat) fill(template string) string {
 			return longList(c.Parts)
 		case name == "names":
 			return longList(words.Quoted(c.Parts))
-		case name == "few names":
+		case name == "few-names":
 			return words.Some(words.Quoted(c.Parts), fewNames)
 		case name == "few":
 			return words.Some(c.Parts, fewNames)

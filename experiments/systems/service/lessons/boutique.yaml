@@ -1,15 +1,14 @@
 title: Eleven services in three zones, and one Redis
-conclusion: "When the zone of its single Redis failed, the shop served {single: yield(users, during zone)} of requests. With Redis replicated over three zones, it served {replicated: yield(users, during zone)}."
+conclusion: "When the zone of its single Redis failed, the shop served
+  {single: yield(users, during zone)} of requests. With Redis replicated over three zones,
+  it served {replicated: yield(users, during zone)}."
 lesson: |
-  Google's Online Boutique (github.com/GoogleCloudPlatform/microservices-demo) has
-  ten services and a Redis for the carts. The calls follow its source code; times
-  and rates are guesses. Each service runs in three zones. Ads and e-mail may
-  fail, but every page needs the cart.
+  Google's Online Boutique (github.com/GoogleCloudPlatform/microservices-demo) has ten
+  services and a Redis for the carts. The calls follow its source code; times and rates are guesses.
+  Each service runs in three zones. Ads and e-mail may fail, but every page needs the cart.
 
-  single      One Redis, in zone b, as the shop is shipped. Without it nobody is
-              served.
-  replicated  Redis has a standby in each other zone. Pages fail until the
-              balancers notice.
+  single      One Redis, in zone b, as the shop is shipped. Without it nobody is served.
+  replicated  Redis has a standby in each other zone. Pages fail until the balancers notice.
 
   What else could stop it, how much can it carry, and what do changes and mistakes cost in a year?
       nines spof boutique
