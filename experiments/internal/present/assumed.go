@@ -7,6 +7,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file describes the failure rates that nines assumed where the scenario gave none. Unknown.What names
+// something that matters but was not simulated.
+
 // assumedNotes says which rates were assumed, in one sentence for all targets that share a rate.
 func assumedNotes(all []rates.Assumption) (notes []string) {
 	const targetsMax = 6 // keeps the note short; the JSON has all
@@ -24,18 +27,18 @@ func assumedNotes(all []rates.Assumption) (notes []string) {
 	return notes
 }
 
-// assumedFlip says by which factor all assumed failure rates must change to reverse the verdict. y must
+// assumedBreakEvenNotes says by which factor all assumed failure rates must change to reverse the verdict. y must
 // come from judgedYears.
-func assumedFlip(y OneYear) []string {
+func assumedBreakEvenNotes(y OneYear) []string {
 	const flipsAt = "The goal would be %s if all assumed failures occurred %s times as often."
 	applies := len(y.Assumed) > 0 && y.Goal != 0
 	isIncomplete := y.Unknown.What != "" || y.Interrupted
 	switch factor := y.AssumedFactor; {
 	case !applies || isIncomplete:
 	case factor > 1:
-		return []string{fmt.Sprintf(flipsAt, "missed", rough(factor, 1))}
+		return []string{fmt.Sprintf(flipsAt, "missed", roughFactor(factor))}
 	case factor > 0:
-		return []string{fmt.Sprintf(flipsAt, "met", rough(factor, 1))}
+		return []string{fmt.Sprintf(flipsAt, "met", roughFactor(factor))}
 	}
 	return nil
 }

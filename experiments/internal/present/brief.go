@@ -13,6 +13,19 @@ import (
 	"nines/sim/words"
 )
 
+// This file summarizes results for the lab, the browser interface of nines.
+//
+// spof: A spof.Loss is one simulated failure. Its outcome Stops is a lasting outage, and Degrades means
+// lasting errors. Singles selects machine and site failures by outcome. A Fragile failure leaves the system
+// at risk of overload collapse.
+//
+// year: BadMinutes is the yearly downtime. Omitted is the allowance for failures too rare to appear in the
+// trials. Losses counts incidents of data loss a year. A failure mode is a Meeting if its faults overlap,
+// and Tried if it was simulated.
+//
+// find --most: Best is the highest value that meets the goals, and Next the lowest that misses them or
+// cannot be run.
+
 // Brief is the result for one variant as the lab's designer shows it. It has the same English sentences as
 // the terminal, split up so that the browser can lay them out.
 type Brief struct {
@@ -37,7 +50,7 @@ type BriefRow struct {
 // SpofBrief summarizes a search for single points of failure, omitting failures without impact. whole is
 // false while the search is still running.
 func SpofBrief(r *spof.Result, whole bool) Brief {
-	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: notesOn(r)}
+	b := Brief{Gist: "No single point of failure", Headline: spofParagraph(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: spofNotes(r)}
 	partly := r.Singles(spof.Degrades)
 	allRecover := partly == nil && r.Singles(spof.Undecided) == nil
 	switch {
@@ -47,7 +60,7 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 		b.Gist = "Lasting outage after losing " + anyLoss(r.Regions(spof.Stops), namesInSentence)
 	case r.PodLosses() != nil && allRecover:
 		l := r.PodLosses()[0]
-		b.Gist = "Loses every pod of " + some(words.Quoted(l.AllPodsOf), namesInAside) + " along with " + targetName(l)
+		b.Gist = "Loses every pod of " + listUpTo(words.Quoted(l.AllPodsOf), namesInAside) + " along with " + targetName(l)
 	case !whole && allRecover:
 		b.Gist = fmt.Sprintf("No lasting outage in the first %d of %d failures", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
@@ -67,7 +80,7 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 		return l.Outcome == spof.Harmless && l.LostWrites == 0 && !l.Fragile() && !l.MayFlap
 	}
 	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), unremarkable)) {
-		b.Rows = append(b.Rows, BriefRow{Name: lossLabel(l), Says: outcome(l), Loss: l})
+		b.Rows = append(b.Rows, BriefRow{Name: lossLabel(l), Says: outcomeText(l), Loss: l})
 	}
 	if len(b.Rows) < len(r.Losses) {
 		b.Notes = slices.Insert(b.Notes, 0, fmt.Sprintf("This list shows %d of %d failures. Run the command for a report with all of them.", len(b.Rows), len(r.Losses)))
@@ -82,12 +95,13 @@ func YearBrief(y OneYear) Brief {
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
 	pending := y.Interrupted && !y.Missed
 	alone := []OneYear{y}
-	sentences := yearFindings(alone, !pending)
+	withVerdict := !pending
+	sentences := yearFindings(alone, withVerdict)
 	if !pending {
-		sentences = append(sentences, doubtSentences(alone)...)
+		sentences = append(sentences, uncertaintySentences(alone)...)
 	}
-	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.Join(append(sentences, culpritSentences(alone)...), " ")}
-	bad, unseen := totalMinutes(r)
+	b := Brief{Gist: availabilityOrBounds(r, "Between"), Headline: strings.Join(append(sentences, topCauseSentences(alone)...), " ")}
+	bad, unseen := downtimeAndAllowance(r)
 	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
 		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
 	} else if y.Interrupted {
@@ -129,7 +143,7 @@ func earlyGist(r *year.Result) string {
 	if r.BadMinutes.Value <= 0 {
 		return "No downtime found yet"
 	}
-	return fmt.Sprintf("About %s nines at best", nines(r, r.BadMinutes.Value))
+	return fmt.Sprintf("About %s nines at best", formatNines(r, r.BadMinutes.Value))
 }
 
 // triedModes reports how many failure modes have been simulated. It ignores overlapping faults, most of
@@ -151,9 +165,9 @@ func triedModes(r *year.Result) string {
 // lower bound.
 func ninesOf(r *year.Result) string {
 	if r.BadMinutes.Value <= 0 {
-		return fmt.Sprintf("At least %s nines", nines(r, r.BadMinutes.High+r.Omitted.BadMinutes))
+		return fmt.Sprintf("At least %s nines", formatNines(r, r.BadMinutes.High+r.Omitted.BadMinutes))
 	}
-	return fmt.Sprintf("%s nines", nines(r, r.BadMinutes.Value))
+	return fmt.Sprintf("%s nines", formatNines(r, r.BadMinutes.Value))
 }
 
 // MostBrief summarizes a capacity search. While the search is running (whole is false), it gives only the
@@ -165,26 +179,27 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 	b := Brief{Gist: "Undecided", Headline: c.bottleneck()}
 	switch missed := c.Next != nil && c.Next.Status == find.Missed; {
 	case c.Status == find.Met:
-		b.Gist = "Up to " + c.value(c.Best)
+		b.Gist = "Up to " + c.valueLabel(c.Best)
 	case c.Status == find.Missed:
-		b.Gist = "Not even " + c.value(c.Next)
+		b.Gist = "Not even " + c.valueLabel(c.Next)
 	case c.Best != nil && missed:
-		b.Gist = "Between " + c.value(c.Best) + " and " + c.value(c.Next)
+		b.Gist = "Between " + c.valueLabel(c.Best) + " and " + c.valueLabel(c.Next)
 	case c.Best != nil:
-		b.Gist = "At least " + c.value(c.Best)
+		b.Gist = "At least " + c.valueLabel(c.Best)
 	case missed:
-		b.Gist = "Less than " + c.value(c.Next)
+		b.Gist = "Less than " + c.valueLabel(c.Next)
 	}
 	if at := c.Bottleneck; at != nil && at.Utilisation >= busyHigh {
-		b.Rows = []BriefRow{{System: at.System, Name: resource(*at), Says: fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
+		b.Rows = []BriefRow{{System: at.System, Name: resourceName(*at), Says: fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.valueLabel(c.Best))}}
 	}
 	c.Qualify(new(experiments.File))
 	b.Caveats = c.RankedCaveats.Only(caveat.Unreached)
 	if whole {
-		b.Headline, b.Notes, b.Caveats = c.Headline(), c.notes(false), c.RankedCaveats
+		const withUnmeasuredNote = false // it goes into the headline instead
+		b.Headline, b.Notes, b.Caveats = c.Headline(), c.notes(withUnmeasuredNote), c.RankedCaveats
 	}
-	if c.isUnexplained() {
-		b.Headline += " " + uncounted
+	if c.hasUnmeasuredBottleneck() {
+		b.Headline += " " + unmeasuredResourceNote
 	}
 	return b
 }

@@ -18,7 +18,7 @@ func (r *Review) BriefIn(l language.Language) (b ReviewBrief) {
 	v := r.view(l)
 	var doubt string
 	if !r.Interrupted {
-		b.Verdict, b.Advice, doubt = v.headline(), v.advice(), v.doubt()
+		b.Verdict, b.Advice, doubt = v.headline(), v.advice(), v.whyUndecided()
 	}
 	if !r.Unfinished {
 		b.Capacity = v.capacity()

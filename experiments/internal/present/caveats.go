@@ -41,10 +41,10 @@ func laterCaveats(all caveat.List) []string {
 	return rest.Strings()
 }
 
-// carryingFirst adds the most important caveat to a figure whose title states a verdict, and returns the
+// addTopCaveat adds the most important caveat to a figure whose title states a verdict, and returns the
 // new title and caption. The caveat goes into the title if it could reverse the verdict, and otherwise
 // into the caption.
-func carryingFirst(all caveat.List, title, caption string) (string, string) {
+func addTopCaveat(all caveat.List, title, caption string) (string, string) {
 	if leading, _ := all.Split(); len(leading) > 0 {
 		return withFirstCaveat(title, all), caption
 	}

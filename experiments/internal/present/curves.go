@@ -13,6 +13,11 @@ import (
 	"nines/experiments/year"
 )
 
+// This file holds the result of sweep --year. BadMinutes is the yearly downtime, and Budget the error
+// budget. Judged returns the numbers that the goal applies to, which may count incomplete asynchronous work
+// as downtime. Rules are the expectations other than the availability goal. NoAllClear is set if the
+// scenario may lack calls between services, which rules out "met".
+
 // YearPoint is the yearly estimate of one configuration (point) of a study. Its Result is nil if there is
 // no estimate.
 type YearPoint struct {
@@ -53,16 +58,16 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	scenarios := make(map[string]*experiments.Scenario)
 	for _, p := range file.Points {
 		point := YearPoint{OneYear: OneYear{Variant: p.Variant}, Coordinates: report.NewCoordinates(p.Coordinates)}
-		scenarios[point.key(file.Study.Axes)] = p.Scenario
+		scenarios[point.groupKey(file.Study.Axes)] = p.Scenario
 	}
 	for i, p := range points {
-		if s := scenarios[p.key(file.Study.Axes)]; s != nil {
+		if s := scenarios[p.groupKey(file.Study.Axes)]; s != nil {
 			c.Points[i].Reference = referenceOf(s, p.Result != nil && p.Judged() != p.Result)
 		}
 	}
 	free := c.freeAxes(file.Study.Axes)
 	for i, axis := range free {
-		c.Axes = append(c.Axes, c.along(file, axis, slices.Delete(slices.Clone(free), i, i+1)))
+		c.Axes = append(c.Axes, c.arrangeAlong(file, axis, slices.Delete(slices.Clone(free), i, i+1)))
 	}
 	slices.SortStableFunc(c.Axes, func(a, b CurveAxis) int { return cmp.Compare(a.rank(), b.rank()) })
 	if free == nil {
@@ -72,9 +77,9 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	return c
 }
 
-// key returns a grouping key that is equal for configurations with the same variant and the same values on
+// groupKey returns a grouping key that is equal for configurations with the same variant and the same values on
 // the given axes.
-func (p YearPoint) key(axes []experiments.Axis) string {
+func (p YearPoint) groupKey(axes []experiments.Axis) string {
 	key := p.Variant
 	for _, a := range axes {
 		key += "\x00" + p.Coordinates[a.Path]
@@ -82,16 +87,16 @@ func (p YearPoint) key(axes []experiments.Axis) string {
 	return key
 }
 
-// distinct counts the different combinations of a variant and values on the given axes.
-func (c *Curves) distinct(axes ...experiments.Axis) int {
-	return len(groupedBy(c.Points, func(p YearPoint) string { return p.key(axes) }))
+// countDistinct counts the different combinations of a variant and values on the given axes.
+func (c *Curves) countDistinct(axes ...experiments.Axis) int {
+	return len(groupedBy(c.Points, func(p YearPoint) string { return p.groupKey(axes) }))
 }
 
 // freeAxes returns the axes that vary independently. It omits those that have one value or move in
 // lockstep with earlier axes.
 func (c *Curves) freeAxes(all []experiments.Axis) (free []experiments.Axis) {
 	for i, a := range all {
-		if c.distinct(all[:i+1]...) > c.distinct(all[:i]...) {
+		if c.countDistinct(all[:i+1]...) > c.countDistinct(all[:i]...) {
 			free = append(free, a)
 		}
 	}
@@ -144,13 +149,13 @@ func ReadCurves(folder Folder) (*Curves, error) {
 	}
 	for _, p := range c.Points {
 		isRefused := p.Result == nil && p.Refused != ""
-		if why := p.flaw(); why != "" && !isRefused {
+		if why := p.inconsistency(); why != "" && !isRefused {
 			return nil, damaged(CurvesFile, why)
 		}
 	}
 	isInvalid := func(a CurveAxis) bool {
 		strayVariantAxis := a.Path == "" && len(c.Axes) > 1
-		return !a.fits(c.Points) || strayVariantAxis
+		return !a.isConsistentWith(c.Points) || strayVariantAxis
 	}
 	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, isInvalid) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
@@ -205,7 +210,7 @@ const (
 var standings = [...]string{"met", "met apart from what was never seen", "undecided", "missed"}
 
 func (p YearPoint) standing() standing {
-	intervalExceeds := max(p.BadMinutes.High, p.bad().High) > p.Budget
+	intervalExceeds := max(p.BadMinutes.High, p.downtime().High) > p.Budget
 	hasOpenExpectation := slices.ContainsFunc(p.Rules, func(r year.Rule) bool { return !r.Met })
 	switch missed, undecided := p.Verdict(); {
 	case missed:
@@ -218,40 +223,40 @@ func (p YearPoint) standing() standing {
 	return standsMetIfSeen
 }
 
-// bad returns the yearly minutes that are compared with the error budget, or NaN if there is no estimate.
-func (p YearPoint) bad() year.Estimate {
+// downtime returns the yearly minutes that are compared with the error budget, or NaN if there is no estimate.
+func (p YearPoint) downtime() year.Estimate {
 	if p.Result == nil {
 		return year.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}
 	}
 	return p.Judged().BadMinutes
 }
 
-// reaches reports whether the point estimate is within the error budget. That is weaker than "met", which
+// estimateMeetsGoal reports whether the point estimate is within the error budget. That is weaker than "met", which
 // also needs the upper bound to be.
-func (p YearPoint) reaches() bool {
+func (p YearPoint) estimateMeetsGoal() bool {
 	couldMeet := p.estimated() && !p.cannotPass() && p.Goal > 0 && !p.Missed
-	return couldMeet && p.bad().Value <= p.Budget
+	return couldMeet && p.downtime().Value <= p.Budget
 }
 
 // cannotPass reports whether "met" is ruled out whatever the numbers are, because the architecture is not
 // modelled or calls may be missing.
 func (p YearPoint) cannotPass() bool { return p.Unmodelled() || p.NoAllClear != "" }
 
-// onlyBounded reports whether the trials may have missed the largest cause of downtime. The estimate
+// hasOnlyInterval reports whether the trials may have missed the largest cause of downtime. The estimate
 // counts such a cause as 0, so only the confidence interval is shown.
-func (p YearPoint) onlyBounded() bool {
+func (p YearPoint) hasOnlyInterval() bool {
 	const fiveNines = 1e-5 * year.Minutes // less downtime hardly matters, even without a goal
-	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.bad().High > cmp.Or(p.Budget, fiveNines)
+	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.downtime().High > cmp.Or(p.Budget, fiveNines)
 }
 
 // estimated reports whether the configuration has a point estimate that is fit to show.
-func (p YearPoint) estimated() bool { return p.Result != nil && !p.onlyBounded() }
+func (p YearPoint) estimated() bool { return p.Result != nil && !p.hasOnlyInterval() }
 
 // unit returns the unit of the whole sweep: unfulfilled work if that decides the goal of any
 // configuration, and otherwise downtime.
 func (c *Curves) unit() string {
-	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.differs() && !p.YieldOnly }) {
-		return unfulfilledMinutes
+	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.asyncWorkAddsDowntime() && !p.YieldOnly }) {
+		return unfulfilledUnit
 	}
-	return badMinutes
+	return downtimeUnit
 }

@@ -14,6 +14,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file words the answer of sweep --year. A point is one configuration of the sweep. A line joins the
+// points that differ in only one axis, and a Crossing is where its downtime equals the error budget
+// (Budget). The Places of an axis are the numeric positions of its values, and nil for categories. A
+// YieldOnly goal counts responses and ignores asynchronous work.
+
 // curve is a line with its axis and its points.
 type curve struct {
 	CurveLine
@@ -26,8 +31,8 @@ type curve struct {
 // curves resolves the stored lines of an axis into their configurations.
 func (c *Curves) curves(a CurveAxis) (all []curve) {
 	for _, l := range a.Lines {
-		v := curve{CurveLine: l, axis: a, points: c.on(l)}
-		v.known = slices.DeleteFunc(c.on(l), func(p YearPoint) bool { return p.Result == nil })
+		v := curve{CurveLine: l, axis: a, points: c.pointsOn(l)}
+		v.known = slices.DeleteFunc(c.pointsOn(l), func(p YearPoint) bool { return p.Result == nil })
 		if len(v.known) > 0 && v.all(func(p YearPoint) bool { return p.Goal == v.known[0].Goal }) {
 			v.goal = v.known[0].Goal
 		}
@@ -48,7 +53,7 @@ func (v curve) all(is func(YearPoint) bool) bool {
 // with a result, then the rest.
 func byInterest(a, b curve) int {
 	rank := func(v curve) int {
-		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.reaches), len(v.known) > 0, true}, true)
+		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.estimateMeetsGoal), len(v.known) > 0, true}, true)
 	}
 	return rank(a) - rank(b)
 }
@@ -57,19 +62,19 @@ func byInterest(a, b curve) int {
 // range, such as "3 days to 30 days".
 func (v curve) where(is func(YearPoint) bool) string {
 	const partsMax = 6 // keeps the sentence readable
-	canAbbreviate := v.axis.Places != nil && (!v.axis.counts() || v.axis.isConsecutive())
+	canAbbreviate := v.axis.Places != nil && (!v.axis.isCount() || v.axis.isConsecutive())
 	has := func(k int) bool { return k < len(v.points) && v.points[k].Result != nil && is(v.points[k]) }
 	var parts []string
 	for k := 0; k < len(v.points); k++ {
 		if !has(k) {
 			continue
 		}
-		part := v.axis.value(k)
+		part := v.axis.valueLabel(k)
 		if startsRange := has(k+1) && has(k+2); canAbbreviate && startsRange {
 			for has(k + 1) {
 				k++
 			}
-			part += " to " + v.axis.value(k)
+			part += " to " + v.axis.valueLabel(k)
 		}
 		parts = append(parts, part)
 	}
@@ -102,7 +107,7 @@ func (v curve) answer(unit string) string {
 // figure's title. others has the qualifications, each with a leading space.
 func (v curve) sentences(unit string) (first, others string) {
 	who, goal, path := quotedOr(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
-	hasUnknowns := v.some(YearPoint.onlyBounded) || v.some(YearPoint.cannotPass)
+	hasUnknowns := v.some(YearPoint.hasOnlyInterval) || v.some(YearPoint.cannotPass)
 	switch {
 	case len(v.known) == 0:
 		return who + " has no estimate", ""
@@ -110,15 +115,15 @@ func (v curve) sentences(unit string) (first, others string) {
 		return who + v.extremes(unit) + v.shortcomingsClause(), ""
 	case v.all(func(p YearPoint) bool { return p.Missed }):
 		return fmt.Sprintf("%s misses %s for %s = %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.shortcomingsClause()), ""
-	case !v.some(YearPoint.reaches) && hasUnknowns:
+	case !v.some(YearPoint.estimateMeetsGoal) && hasUnknowns:
 		return fmt.Sprintf("Whether %s reaches %s is undecided for %s = %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
-	case !v.some(YearPoint.reaches):
+	case !v.some(YearPoint.estimateMeetsGoal):
 		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.shortcomingsClause()),
 			fmt.Sprintf(" That is undecided for %s = %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
 	}
-	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
-	verb, condition, uncertainty := "reaches", "for "+path+" = "+v.where(YearPoint.reaches), ""
-	if !v.all(YearPoint.reaches) && !hasUnknowns {
+	isWide := func(p YearPoint) bool { return p.estimateMeetsGoal() && p.downtime().High > p.Budget }
+	verb, condition, uncertainty := "reaches", "for "+path+" = "+v.where(YearPoint.estimateMeetsGoal), ""
+	if !v.all(YearPoint.estimateMeetsGoal) && !hasUnknowns {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {
@@ -132,8 +137,8 @@ func (v curve) sentences(unit string) (first, others string) {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
 	}
 	uncertainty += v.whereMet()
-	if v.some(YearPoint.onlyBounded) {
-		uncertainty += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
+	if v.some(YearPoint.hasOnlyInterval) {
+		uncertainty += " Too little was simulated for an estimate at " + v.where(YearPoint.hasOnlyInterval) + "."
 	}
 	return fmt.Sprintf("%s %s %s %s%s", who, verb, goal, condition, v.shortcomingsClause()), uncertainty
 }
@@ -145,8 +150,8 @@ func (v curve) whereMet() string {
 	switch {
 	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != standsMet }):
 		return " Downtime alone is within the error budget at " + v.where(isMet) + "."
-	case v.all(func(p YearPoint) bool { return p.Met || !p.reaches() }):
-		if v.hasThreshold() && !v.axis.counts() { // the crossing itself has no verdict
+	case v.all(func(p YearPoint) bool { return p.Met || !p.estimateMeetsGoal() }):
+		if v.hasThreshold() && !v.axis.isCount() { // the crossing itself has no verdict
 			return " The goal is met at " + v.where(isMet) + "."
 		}
 	case v.some(isMet):
@@ -176,7 +181,7 @@ func (v curve) hasThreshold() bool {
 	x := v.Crossings[0]
 	for k, p := range v.points {
 		onReachingSide := (k > x.After) == x.ReachedAbove
-		if p.reaches() != onReachingSide {
+		if p.estimateMeetsGoal() != onReachingSide {
 			return false
 		}
 	}
@@ -204,7 +209,7 @@ func (v curve) shortcomings() (shortcomings []string) {
 	if shortcomings == nil && v.some(func(p YearPoint) bool { return p.Losses > 0 }) {
 		shortcomings = append(shortcomings, "loses acknowledged data")
 	}
-	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.differs() }) {
+	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.asyncWorkAddsDowntime() }) {
 		shortcomings = append(shortcomings, "leaves some accepted work incomplete")
 	}
 	if slices.ContainsFunc(v.points, func(p YearPoint) bool { return p.Refused != "" }) {
@@ -216,18 +221,18 @@ func (v curve) shortcomings() (shortcomings []string) {
 // extremes returns a verb phrase, with a leading space, on the worst and the best configuration of a line
 // that has no goal.
 func (v curve) extremes(unit string) string {
-	order := func(a, b YearPoint) int { return cmp.Compare(a.bad().Value, b.bad().Value) }
+	order := func(a, b YearPoint) int { return cmp.Compare(a.downtime().Value, b.downtime().Value) }
 	at := func(p YearPoint) string {
 		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
 	}
 	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "serves"
 	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
-		isWiderTie := order(p, worst) == 0 && p.bad().High > worst.bad().High
+		isWiderTie := order(p, worst) == 0 && p.downtime().High > worst.downtime().High
 		if isWiderTie && len(p.Modes) > 0 { // old folders keep the numbers that they printed
 			worst = p
 		}
 	}
-	if unit != badMinutes {
+	if unit != downtimeUnit {
 		verb = "completes"
 	}
 	text := fmt.Sprintf(" %s %s of a year's requests for %s = %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
@@ -240,10 +245,10 @@ func (v curve) extremes(unit string) string {
 // printedShare formats the availability of a configuration. It allows for unobserved failures only if the
 // figure does, so that text and figure agree.
 func (p YearPoint) printedShare() string {
-	if p.needsUnseen() {
-		return yearShare(p.Judged(), "between")
+	if p.showsAllowance() {
+		return availabilityOrBounds(p.Judged(), "between")
 	}
-	return availability(p.Judged().Availability)
+	return formatAvailability(p.Judged().Availability)
 }
 
 // threshold words a crossing as a condition, such as "if a repair takes at most 2 hours", rounded towards
@@ -251,9 +256,9 @@ func (p YearPoint) printedShare() string {
 // space.
 func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	gap := a.Places[x.After+1] - a.Places[x.After]
-	condition = "if " + a.Subject + " at most " + a.say(x.Value, gap, math.Floor)
+	condition = "if " + a.Subject + " at most " + a.formatPosition(x.Value, gap, math.Floor)
 	if x.ReachedAbove {
-		condition = "if " + a.Subject + " at least " + a.say(x.Value, gap, math.Ceil)
+		condition = "if " + a.Subject + " at least " + a.formatPosition(x.Value, gap, math.Ceil)
 	}
 	isDistribution := func(value string) bool { return strings.Contains(value, "(") }
 	if slices.ContainsFunc(a.Values, isDistribution) && a.Subject != machineMTTF {
@@ -266,22 +271,22 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	case x.Low == nil && x.High == nil:
 		return condition, " The 95% confidence interval of this threshold spans all values tried."
 	case x.Low == nil:
-		interval = "from below the values tried to " + a.say(*x.High, gap, math.Ceil)
+		interval = "from below the values tried to " + a.formatPosition(*x.High, gap, math.Ceil)
 	case x.High == nil:
-		interval = "from " + a.say(*x.Low, gap, math.Floor) + " to beyond the values tried"
+		interval = "from " + a.formatPosition(*x.Low, gap, math.Floor) + " to beyond the values tried"
 	case *x.Low == *x.High:
 		return condition, ""
 	default:
-		low, high := a.say(*x.Low, gap, math.Floor), a.say(*x.High, gap, math.Ceil)
+		low, high := a.formatPosition(*x.Low, gap, math.Floor), a.formatPosition(*x.High, gap, math.Ceil)
 		_, unit, _ := strings.Cut(high, " ")
 		interval = strings.TrimSuffix(low, " "+unit) + " to " + high
 	}
 	return condition, " The 95% confidence interval of this threshold is " + interval + "."
 }
 
-// value formats the k-th value of the axis: durations in a readable unit, and anything else as the
+// valueLabel formats the k-th value of the axis: durations in a readable unit, and anything else as the
 // scenario wrote it.
-func (a CurveAxis) value(k int) string {
+func (a CurveAxis) valueLabel(k int) string {
 	if a.Places == nil || a.Unit != "ns" {
 		return a.Values[k]
 	}
@@ -289,7 +294,7 @@ func (a CurveAxis) value(k int) string {
 	for _, other := range a.Places {
 		gap = min(gap, cmp.Or(math.Abs(other-a.Places[k]), gap))
 	}
-	return a.say(a.Places[k], gap, math.Round)
+	return a.formatPosition(a.Places[k], gap, math.Round)
 }
 
 // spokenTimes are the units for durations in sentences, in ascending order, with their sizes in
@@ -299,9 +304,9 @@ var spokenTimes = []struct {
 	size float64
 }{{"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"min", 60e9}, {"hour", 3600e9}, {"day", 86400e9}, {"year", 365 * 86400e9}}
 
-// say formats position x on the axis with two significant digits, or more if needed to resolve gap, the
+// formatPosition formats position x on the axis with two significant digits, or more if needed to resolve gap, the
 // distance to a neighbouring value. round chooses the direction of rounding.
-func (a CurveAxis) say(x, gap float64, round func(float64) float64) string {
+func (a CurveAxis) formatPosition(x, gap float64, round func(float64) float64) string {
 	unit, size := a.Unit, 1.0
 	for _, u := range spokenTimes {
 		// This gives "1 hour", "90 min", "2 hours" and "0 s".

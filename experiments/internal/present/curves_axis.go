@@ -54,9 +54,9 @@ type Crossing struct {
 	ReachedAbove bool     `json:"reachedAbove"` // higher values reach the goal, and lower ones do not
 }
 
-// along arranges the configurations along the axis of, with one line for each combination of a variant and
+// arrangeAlong arranges the configurations along the axis of, with one line for each combination of a variant and
 // values of the other axes.
-func (c *Curves) along(file *experiments.File, of experiments.Axis, others []experiments.Axis) CurveAxis {
+func (c *Curves) arrangeAlong(file *experiments.File, of experiments.Axis, others []experiments.Axis) CurveAxis {
 	axis, place := figures.Along(of)
 	label, unit, _ := strings.Cut(axis.Label, ", ")
 	a := CurveAxis{Path: of.Path, Label: label, Unit: cmp.Or(axis.Unit, unit), Logarithmic: axis.Scale == plots.Logarithmic, Labels: labelsOf(file, of.Path)}
@@ -68,17 +68,17 @@ func (c *Curves) along(file *experiments.File, of experiments.Axis, others []exp
 		}
 	}
 	for _, other := range file.Study.Axes {
-		inLockstep := other.Path != a.Path && c.distinct(other) > c.distinct() && c.distinct(of, other) == c.distinct(of)
+		inLockstep := other.Path != a.Path && c.countDistinct(other) > c.countDistinct() && c.countDistinct(of, other) == c.countDistinct(of)
 		if inLockstep {
 			a.With = append(a.With, other.Path)
 		}
 	}
-	for _, group := range groupedBy(indices(len(c.Points)), func(i int) string { return c.Points[i].key(others) }) {
+	for _, group := range groupedBy(indices(len(c.Points)), func(i int) string { return c.Points[i].groupKey(others) }) {
 		l := CurveLine{Name: c.Points[group[0]].name(others), Points: slices.Repeat([]int{-1}, len(a.Values))}
 		for _, i := range group {
 			l.Points[slices.Index(a.Values, c.Points[i].Coordinates[a.Path])] = i
 		}
-		l.Crossings = a.crossings(c.on(l))
+		l.Crossings = a.crossings(c.pointsOn(l))
 		a.Lines = append(a.Lines, l)
 	}
 	return a
@@ -113,9 +113,9 @@ func (p YearPoint) name(axes []experiments.Axis) string {
 	return p.Variant + " (" + strings.Join(parts, ", ") + ")"
 }
 
-// on returns the configuration at each axis value of a line, or a zero YearPoint where the study skips
+// pointsOn returns the configuration at each axis value of a line, or a zero YearPoint where the study skips
 // that value.
-func (c *Curves) on(l CurveLine) []YearPoint {
+func (c *Curves) pointsOn(l CurveLine) []YearPoint {
 	points := make([]YearPoint, len(l.Points))
 	for k, i := range l.Points {
 		if i >= 0 {
@@ -170,28 +170,28 @@ func subjectOf(file *experiments.File, path string) string {
 	return cmp.Or(subjects[steps[2]], general)
 }
 
-// counts reports whether the values are unitless integers, such as numbers of replicas. These are not
+// isCount reports whether the values are unitless integers, such as numbers of replicas. These are not
 // interpolated, because the availability of four replicas does not lie between that of three and five.
-func (a CurveAxis) counts() bool {
+func (a CurveAxis) isCount() bool {
 	return a.Unit == "" && !slices.ContainsFunc(a.Places, func(x float64) bool { return x != math.Trunc(x) })
 }
 
 // rank orders the axes by how well they suit the x axis: one that the scenario plots, then continuous
 // ones, then counts, then categories.
 func (a CurveAxis) rank() int {
-	return slices.Index([]bool{a.Labels != nil, !a.counts(), a.Places != nil, true}, true)
+	return slices.Index([]bool{a.Labels != nil, !a.isCount(), a.Places != nil, true}, true)
 }
 
 // isConsecutive reports whether the values are counts with none skipped, such as 3, 4, 5.
 // The axis must have Places.
 func (a CurveAxis) isConsecutive() bool {
 	n := len(a.Places)
-	return a.counts() && a.Places[n-1]-a.Places[0] < float64(n)
+	return a.isCount() && a.Places[n-1]-a.Places[0] < float64(n)
 }
 
-// fits reports whether a stored axis is consistent with the stored configurations. Text and figures
+// isConsistentWith reports whether a stored axis is consistent with the stored configurations. Text and figures
 // index both without further checks.
-func (a CurveAxis) fits(points []YearPoint) bool {
+func (a CurveAxis) isConsistentWith(points []YearPoint) bool {
 	isEmpty := len(a.Lines) == 0 || len(a.Values) == 0
 	if isEmpty || !a.hasValidPlaces() {
 		return false
@@ -234,7 +234,7 @@ func (a CurveAxis) lineFits(l CurveLine, points []YearPoint) bool {
 			return false
 		}
 		below, above := points[l.Points[x.After]], points[l.Points[x.After+1]]
-		if above.reaches() != x.ReachedAbove || below.reaches() == x.ReachedAbove {
+		if above.estimateMeetsGoal() != x.ReachedAbove || below.estimateMeetsGoal() == x.ReachedAbove {
 			return false
 		}
 	}

@@ -10,16 +10,20 @@ import (
 	"nines/sim/dist"
 )
 
+// This file finds the axis values at which yearly downtime equals the error budget (Budget). A point is one
+// configuration of the sweep. The Places of an axis are the numeric positions of its values, and nil for
+// categories.
+
 // crossings returns a Crossing for each pair of adjacent configurations on different sides of the goal.
 // Both must have an estimate, so no crossing spans a gap.
 func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 	for k := 1; k < len(a.Places); k++ {
 		bothEstimated := points[k-1].estimated() && points[k].estimated()
-		if !bothEstimated || points[k-1].reaches() == points[k].reaches() {
+		if !bothEstimated || points[k-1].estimateMeetsGoal() == points[k].estimateMeetsGoal() {
 			continue
 		}
 		good, bad := k, k-1
-		if !points[k].reaches() {
+		if !points[k].estimateMeetsGoal() {
 			good, bad = bad, good
 		}
 		x := Crossing{After: k - 1, ReachedAbove: good == k}
@@ -42,19 +46,19 @@ func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 }
 
 // interpolates tells whether a crossing can lie between two values of the axis.
-func (a CurveAxis) interpolates() bool { return !a.counts() && len(a.Places) > 2 }
+func (a CurveAxis) interpolates() bool { return !a.isCount() && len(a.Places) > 2 }
 
 // edge finds one end of a crossing's confidence interval. It walks from index from in direction step, away
 // from the crossing, while the estimates stay on the same side of the goal. It returns the position beyond
 // which the bound that end selects stays on that side too, or nil if there is none.
 func (a CurveAxis) edge(points []YearPoint, from, step int, end func(year.Estimate) float64) (at *float64) {
-	side := points[from].reaches()
+	side := points[from].estimateMeetsGoal()
 	onSameSide := func(k int) bool {
-		return k >= 0 && k < len(points) && points[k].Result != nil && points[k].reaches() == side
+		return k >= 0 && k < len(points) && points[k].Result != nil && points[k].estimateMeetsGoal() == side
 	}
 	for k := from; onSameSide(k); k += step {
 		switch {
-		case (end(points[k].bad()) <= points[k].Budget) != side:
+		case (end(points[k].downtime()) <= points[k].Budget) != side:
 			at = nil
 		case at == nil:
 			_, bound := a.between(points, k-step, k, end)
@@ -69,11 +73,11 @@ func (a CurveAxis) edge(points []YearPoint, from, step int, end func(year.Estima
 // farthest towards to that the crossing could be.
 func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estimate) float64) (at, bound float64) {
 	x, budget := a.Places, points[to].Budget
-	y := func(k int) float64 { return of(points[k].bad()) }
+	y := func(k int) float64 { return of(points[k].downtime()) }
 	switch {
-	case a.counts() && y(to) > budget:
+	case a.isCount() && y(to) > budget:
 		return x[from], x[from] // of two counts, the crossing is the one within the budget
-	case a.counts(), (y(from) <= budget) == (y(to) <= budget):
+	case a.isCount(), (y(from) <= budget) == (y(to) <= budget):
 		return x[to], x[to]
 	}
 	clamp := func(v float64) float64 { return stats.Round(max(x[min(from, to)], min(v, x[max(from, to)]))) }

@@ -16,6 +16,12 @@ import (
 	"nines/sim/words"
 )
 
+// This file draws the figures of sweep --year. A point is one configuration of the sweep. Its standing is
+// its combined verdict on the goal and the expectations. The Places of an axis are the numeric positions of
+// its values, and nil for categories. Omitted is the allowance for failures too rare to appear in the
+// trials. Judged returns the numbers that the goal applies to, which may count incomplete asynchronous work
+// as downtime.
+
 // Heuristics that keep the figures few and readable.
 const (
 	extraSheetsMax = 4  // figures for an axis other than the first; if it needs more, it is not drawn
@@ -52,7 +58,7 @@ func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 		}
 	}
 	if len(c.Axes) > 1 {
-		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.key(paths(c.Axes[2:])) }) {
+		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.groupKey(studyAxes(c.Axes[2:])) }) {
 			f := c.heatmap(points)
 			f.Title = cmp.Or(otherTitle, f.Title)
 			add("map", f.Title, f, c.Axes[0])
@@ -95,13 +101,13 @@ func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
 	lead := slices.MinFunc(all, byInterest)
-	others := slices.DeleteFunc(paths(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
+	others := slices.DeleteFunc(studyAxes(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
 		if len(v.known) == 0 {
 			v.goal = lead.goal
 		}
 		if len(all) > mixedLinesMax && len(others) > 0 {
-			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].key(others[1:]))
+			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].groupKey(others[1:]))
 		}
 		return fmt.Sprint(v.goal)
 	}) {
@@ -119,7 +125,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	lead := slices.MinFunc(lines, byInterest)
 	f := plots.Availability{Downtime: "downtime a year"}
 	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
-	if c.unit() != badMinutes {
+	if c.unit() != downtimeUnit {
 		f.Y.Label, f.Downtime = "fulfilled work", "unfulfilled a year"
 	}
 	if lead.goal > 0 {
@@ -152,13 +158,13 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if len(c.RankedCaveats) > 0 {
 		f.Caption += c.RankedCaveats[0].Statement() + " "
 	}
-	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.needsUnseen); f.UnseenInTable {
-		unseen, _ := mostUnseen(points)
+	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.showsAllowance); f.UnseenInTable {
+		unseen, _ := largestAllowance(points)
 		f.Caption += fmt.Sprintf("Unobserved failures could add up to %s %s a year.", rough(unseen), c.unit())
 	} else {
 		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
 	}
-	if slices.ContainsFunc(points, YearPoint.onlyBounded) {
+	if slices.ContainsFunc(points, YearPoint.hasOnlyInterval) {
 		f.Caption += " Where there is only an open marker, too little was simulated for an estimate."
 	}
 	if sources := references(points); sources != "" {
@@ -167,16 +173,16 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	return f
 }
 
-// needsUnseen reports whether the figure must draw the bound that includes unobserved failures. Without a
+// showsAllowance reports whether the figure must draw the bound that includes unobserved failures. Without a
 // goal, no simulation is spent on lowering that bound, so it says little about the design. It is then
 // drawn only if nothing else can be, or if the result is from a release without stress tests.
-func (p YearPoint) needsUnseen() bool {
-	return p.Result != nil && (p.Goal > 0 || p.onlyBounded() || p.bad().High == 0 || len(p.Modes) == 0)
+func (p YearPoint) showsAllowance() bool {
+	return p.Result != nil && (p.Goal > 0 || p.hasOnlyInterval() || p.downtime().High == 0 || len(p.Modes) == 0)
 }
 
-// mostUnseen returns the largest allowance for unobserved failures, and the first configuration that has
+// largestAllowance returns the largest allowance for unobserved failures, and the first configuration that has
 // it.
-func mostUnseen(points []YearPoint) (minutes float64, at YearPoint) {
+func largestAllowance(points []YearPoint) (minutes float64, at YearPoint) {
 	for _, p := range points {
 		if p.Result != nil && p.Judged().Omitted.BadMinutes > minutes {
 			minutes, at = p.Judged().Omitted.BadMinutes, p
@@ -195,7 +201,7 @@ func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 	share := func(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
 	line.Name = v.Name
 	for k, p := range v.points {
-		x, e := float64(k), p.bad()
+		x, e := float64(k), p.downtime()
 		unseen, reference := math.NaN(), math.NaN()
 		verdict := p.cell() // kept only if there is no result: "refused", or empty
 		if v.axis.Places != nil {
@@ -207,7 +213,7 @@ func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 				verdict = standings[p.standing()]
 			}
 		}
-		if p.onlyBounded() {
+		if p.hasOnlyInterval() {
 			e.Value = math.NaN()
 		}
 		if p.Reference != nil {
@@ -234,7 +240,7 @@ func (a CurveAxis) plotted() plots.Axis {
 		axis.Scale = plots.Logarithmic
 	}
 	for k, x := range a.Places {
-		axis.Names[x], axis.Settings[x] = a.value(k), a.Values[k]
+		axis.Names[x], axis.Settings[x] = a.valueLabel(k), a.Values[k]
 	}
 	switch n := len(a.Places); {
 	case n <= namedTicksMax:
@@ -250,16 +256,16 @@ func (a CurveAxis) plotted() plots.Axis {
 func (a CurveAxis) categories() plots.Axis {
 	axis := plots.Axis{Label: a.Label}
 	for k := range a.Values {
-		axis.Categories = append(axis.Categories, a.value(k))
+		axis.Categories = append(axis.Categories, a.valueLabel(k))
 	}
 	return axis
 }
 
 // heatmap draws points that differ in the first two axes: by their verdicts, or without a goal by their nines.
 func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
-	x, y, who := c.Axes[0], c.Axes[1], quotedOr(points[0].name(paths(c.Axes[2:])), "the design")
+	x, y, who := c.Axes[0], c.Axes[1], quotedOr(points[0].name(studyAxes(c.Axes[2:])), "the design")
 	measure := "bad minutes a year" // a value in map.csv, which scripts may match
-	if c.unit() != badMinutes {
+	if c.unit() != downtimeUnit {
 		measure = "unfulfilled minutes a year"
 	}
 	f := plots.Heatmap{
@@ -271,7 +277,7 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		if p.Result == nil {
 			continue
 		}
-		e := p.bad()
+		e := p.downtime()
 		classes := []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes} // five, four and three nines
 		limits := classes
 		if p.Goal > 0 {
@@ -281,7 +287,7 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
 			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value, limits...),
 		}
-		if p.onlyBounded() {
+		if p.hasOnlyInterval() {
 			cell.Text, e.Value = "< "+rough(e.High, limits...), e.High
 		}
 		cell.Class, _ = slices.BinarySearch(classes, e.Value)

@@ -13,6 +13,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file builds the HTML report of sweep --year. A point is one configuration of the sweep. BadMinutes
+// is the yearly downtime. A tone is the colour of a verdict: Good (met), Bad (missed) or Open (undecided).
+// Split separates the caveats that could overturn the verdict from the rest.
+
 // These limits keep the report of a large study small. Its table still lists every configuration.
 const (
 	figuresOnPage = 8
@@ -39,7 +43,7 @@ func (c *Curves) Page(src Source) ([]byte, error) {
 	for i, p := range c.Points {
 		if p.Result != nil {
 			one := p.OneYear
-			one.Variant = c.called(p)
+			one.Variant = c.shortName(p)
 			v.points = append(v.points, pointView{newYearView(one, one.caveats(), src.Language), src.File.Points[i].Scenario})
 		}
 	}
@@ -172,9 +176,9 @@ func (v curvesView) architectureSection() layout.Section {
 func (v curvesView) modesSection() layout.Section {
 	s := layout.Section{Title: v.say("Failure modes")}
 	for i, p := range v.detailed() {
-		verdict := layout.Paragraph(paragraph(p.headline(), p.numbersInWords(), p.doubt()))
+		verdict := layout.Paragraph(paragraph(p.headline(), p.numbersInWords(), p.whyUndecided()))
 		blocks := append([]layout.Block{verdict}, p.modesSection().Blocks...)
-		blocks = append(blocks, p.faultsTable(p.scenario), p.loads(p.scenario))
+		blocks = append(blocks, p.faultsTable(p.scenario), p.workloadList(p.scenario))
 		s.Add(layout.Folded{ID: variantID(i), Title: p.year.Variant, Open: i == 0, Blocks: blocks})
 	}
 	if len(v.points) > pointsOnPage {
@@ -196,10 +200,10 @@ func (v curvesView) assumptionsSection(axes []experiments.Axis) layout.Section {
 	for _, ofVariant := range groupedBy(v.detailed(), func(p pointView) string { return p.scenario.Name }) {
 		p := ofVariant[0]
 		s.Add(layout.Heading(v.say("{1}: failure rates and load", p.year.Variant)))
-		s.Add(p.faultsTable(p.scenario), layout.Paragraph(p.unrated(p.scenario)), p.loads(p.scenario))
+		s.Add(p.faultsTable(p.scenario), layout.Paragraph(p.neverCrashNote(p.scenario)), p.workloadList(p.scenario))
 	}
 	_, later := v.curves.RankedCaveats.Split()
-	unseen, _ := mostUnseen(v.curves.Points)
+	unseen, _ := largestAllowance(v.curves.Points)
 	s.Add(layout.Note(v.say("The times are averages (MTBF and MTTR).")), layout.Heading(v.say("Limits of the simulation")))
 	s.Add(layout.List(append(later.EachIn(v.Text),
 		v.say("The numbers come from simulations of a model, not from the real system. Values between the configurations are interpolated."),

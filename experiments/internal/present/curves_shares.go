@@ -12,6 +12,9 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file presents the shares of sweep --year: the ratio measures under measure.report, such as the share
+// of stale reads. A point is one configuration of the sweep.
+
 // ShareFigure is the name of the first figure of a reported share. Further ones are numbered.
 const ShareFigure = "share"
 
@@ -28,10 +31,12 @@ func yearsOn(lines ...curve) (all []OneYear) {
 // shareAnswers name the points at which each reported share is lowest and highest.
 func (c *Curves) shareAnswers(lines []curve) (all []string) {
 	for _, s := range estimatedShares(yearsOn(lines...)) {
-		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.reported(s.Measure) == nil })
-		byShare := func(a, b YearPoint) int { return cmp.Compare(a.reported(s.Measure).Value, b.reported(s.Measure).Value) }
+		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.estimateOf(s.Measure) == nil })
+		byShare := func(a, b YearPoint) int {
+			return cmp.Compare(a.estimateOf(s.Measure).Value, b.estimateOf(s.Measure).Value)
+		}
 		at := func(p YearPoint) string {
-			return shareCell(p.reported(s.Measure)) + " for " + caveat.QuoteConfiguration(c.called(p))
+			return shareCell(p.estimateOf(s.Measure)) + " for " + caveat.QuoteConfiguration(c.shortName(p))
 		}
 		if low, high := slices.MinFunc(points, byShare), slices.MaxFunc(points, byShare); byShare(low, high) < 0 {
 			all = append(all, s.Measure+" goes from "+at(low)+" to "+at(high)+".")
@@ -52,13 +57,13 @@ func (p *Page) shareTables(all []curve, values []int) {
 				rows[0] = append(rows[0], cmp.Or(v.Name, "share"))
 			}
 			for _, k := range values {
-				row := table.Row{all[0].axis.value(k)}
+				row := table.Row{all[0].axis.valueLabel(k)}
 				for _, v := range lines {
-					row = append(row, shareCell(v.points[k].reported(s.Measure)))
+					row = append(row, shareCell(v.points[k].estimateOf(s.Measure)))
 				}
 				rows = append(rows, row)
 			}
-			p.fitted(rows)
+			p.fitTable(rows)
 		}
 	}
 }
@@ -84,7 +89,7 @@ func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
 func (v curve) shareSamples(s year.Share) []plots.Sample {
 	line, _ := v.plotted()
 	for k, p := range v.points {
-		line.Points[k].Y = inPercent(p.reported(s.Measure))
+		line.Points[k].Y = inPercent(p.estimateOf(s.Measure))
 	}
 	return line.Points
 }

@@ -16,6 +16,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints sweep --year on a terminal. A point is one configuration of the sweep. Its standing is
+// its combined verdict on the goal and the expectations (Rules). A line joins the points that differ in
+// only one axis, and a crossing is where its downtime equals the error budget (Budget).
+
 // The most lines, and axis values of each, that the terminal shows. More would bury the answer.
 const (
 	curvesShown = 6
@@ -53,7 +57,7 @@ func (c *Curves) Tell(p *Page) {
 // which compares its variants.
 func (c *Curves) answer(v curve) string {
 	if v.axis.Path != "" || len(v.known) == 0 {
-		return paragraph(v.withheld(), v.answer(c.unit()))
+		return paragraph(v.missingCallsSentence(), v.answer(c.unit()))
 	}
 	var years []OneYear
 	for k, p := range v.points {
@@ -67,10 +71,10 @@ func (c *Curves) answer(v curve) string {
 	return yearAnswer(years)
 }
 
-// withheld returns the first non-empty OneYear.withheld on the line.
-func (v curve) withheld() (sentence string) {
+// missingCallsSentence returns the first non-empty OneYear.missingCallsSentence on the line.
+func (v curve) missingCallsSentence() (sentence string) {
 	for _, p := range v.known {
-		sentence = cmp.Or(sentence, p.withheld())
+		sentence = cmp.Or(sentence, p.missingCallsSentence())
 	}
 	return sentence
 }
@@ -99,7 +103,7 @@ func shownValues(all []curve) []int {
 func (p *Page) curveTable(all []curve, values []int) {
 	rows := []table.Row{{report.ShortPath(all[0].axis.Path)}}
 	for _, k := range values {
-		rows = append(rows, table.Row{all[0].axis.value(k)})
+		rows = append(rows, table.Row{all[0].axis.valueLabel(k)})
 	}
 	width := min(widest(rows, 0), nameColumnMin)
 	column := func(v curve, name string, cell func(YearPoint) string) {
@@ -130,7 +134,7 @@ func (p *Page) curveTable(all []curve, values []int) {
 			return
 		}
 	}
-	p.fitted(rows)
+	p.fitTable(rows)
 }
 
 // The mark of each standing in the terminal's table, and its explanation below the table.
@@ -151,13 +155,13 @@ func (p YearPoint) cell() string {
 		narrowMax = 30   // per cent; heuristic: wider intervals are too skewed for ±
 		slack     = 1e-6 // keeps a floating-point error from rounding 5% up to 6%
 	)
-	e, limits := p.bad(), limitOrNone(p.Budget)
-	text := minutes(e, limits...)
+	e, limits := p.downtime(), limitOrNone(p.Budget)
+	text := formatEstimate(e, limits...)
 	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - slack)
 	isNarrow := side > 0 && side <= narrowMax
 	shown := roughValue(e.Value, limits...)
 	misleads := !digits.SameSide(e.Low, shown*(1-side/100), limits) || !digits.SameSide(e.High, shown*(1+side/100), limits)
-	if p.onlyBounded() {
+	if p.hasOnlyInterval() {
 		text = rough(e.Low, limits...) + " to " + rough(e.High, limits...)
 	} else if isNarrow && !misleads {
 		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value, limits...), side)
@@ -174,9 +178,9 @@ func (c *Curves) notes() []string {
 	var marks [len(standings)]string
 	var cheapest YearPoint
 	var where string
-	unseen, at := mostUnseen(c.Points)
+	unseen, at := largestAllowance(c.Points)
 	if unseen > 0 {
-		where = " for " + caveat.QuoteConfiguration(c.called(at))
+		where = " for " + caveat.QuoteConfiguration(c.shortName(at))
 	}
 	for _, p := range c.Points {
 		if p.Result == nil {
@@ -186,7 +190,7 @@ func (c *Curves) notes() []string {
 			marks[s] = "; " + standingMarks[s] + " " + standingLegend[s]
 		}
 		missed, _ := p.Verdict()
-		hasAdvice := !missed && p.Advice != "" && !p.adviceIsSaid()
+		hasAdvice := !missed && p.Advice != "" && !p.adviceRepeatsMissingCalls()
 		// A WorkToDecide of 0 means that no amount of simulation helps.
 		isCheaper := cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)
 		if hasAdvice && isCheaper {
@@ -202,7 +206,8 @@ func (c *Curves) notes() []string {
 	}
 	notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats))
 	if cheapest.Result != nil {
-		notes = append(notes, caveat.Scope([]string{c.called(cheapest)}, 1)+" "+cheapest.Advice)
+		const namesMax = 1
+		notes = append(notes, caveat.Scope([]string{c.shortName(cheapest)}, namesMax)+" "+cheapest.Advice)
 	}
 	return notes
 }
@@ -212,12 +217,12 @@ func (c *Curves) remarks() (all []string) {
 	concerned := make(map[string][]string)
 	for _, p := range c.Points {
 		for _, remark := range p.remarks() {
-			all, concerned[remark] = words.Once(all, remark), append(concerned[remark], c.called(p))
+			all, concerned[remark] = words.Once(all, remark), append(concerned[remark], c.shortName(p))
 		}
 	}
 	for i, remark := range all {
 		if names := concerned[remark]; len(names) < len(c.Points) {
-			all[i] = caveat.Scope(names, 2) + " " + remark
+			all[i] = caveat.Scope(names, namesInAside) + " " + remark
 		}
 	}
 	return all
@@ -230,14 +235,14 @@ func (p YearPoint) remarks() (all []string) {
 	}
 	for _, r := range p.Rules {
 		if !r.Met {
-			all = append(all, strings.TrimSpace(fmt.Sprintf("The expectation %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
+			all = append(all, strings.TrimSpace(fmt.Sprintf("The expectation %s is %s. %s", r.Text, verdictWord(r.Met, r.Missed), r.Why)))
 		}
 	}
 	return slices.Concat(all, rangeNotes(p.OneYear), shareNotes(p.OneYear))
 }
 
-// called names a point in short: "three at 30 days".
-func (c *Curves) called(p YearPoint) string {
+// shortName names a point in short: "three at 30 days".
+func (c *Curves) shortName(p YearPoint) string {
 	if len(c.Axes) == 0 { // the points of an interrupted sweep
 		return p.fullName()
 	}
@@ -245,11 +250,11 @@ func (c *Curves) called(p YearPoint) string {
 		return cmp.Or(p.Variant, "The design")
 	}
 	a := c.Axes[0]
-	return cmp.Or(p.name(paths(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.value(slices.Index(a.Values, p.Coordinates[a.Path]))
+	return cmp.Or(p.name(studyAxes(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.valueLabel(slices.Index(a.Values, p.Coordinates[a.Path]))
 }
 
-// paths converts axes to the form that YearPoint.key and YearPoint.name take.
-func paths(axes []CurveAxis) (all []experiments.Axis) {
+// studyAxes converts axes to the form that YearPoint.groupKey and YearPoint.name take.
+func studyAxes(axes []CurveAxis) (all []experiments.Axis) {
 	for _, a := range axes {
 		all = append(all, experiments.Axis{Path: a.Path})
 	}

@@ -18,6 +18,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints the entries of nines explain. A subject is anything that has an entry, such as a fault
+// or a measure. A kind is a type of system, such as raft; Subject.Kind, however, is the category of a
+// subject.
+
 // Index prints the names that explain accepts, by category.
 func (p *Page) Index(c Catalog) {
 	all := c.Subjects()

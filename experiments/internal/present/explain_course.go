@@ -10,6 +10,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints the exercises of a lesson. In a challenge, a student changes the permitted settings
+// (Rules) until the scenario meets the goals. A Free rule permits any value; Wants and Limits describe the
+// values that other rules permit.
+
 // question prints what students are to predict. The lesson below it has the answer.
 func (p *Page) question(f *experiments.File) {
 	q := course.QuestionOf(f)

@@ -12,6 +12,9 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file explains a kind: a type of system, such as raft. intro.Written is its hand-written
+// introduction, and intro.Plain a generated fallback.
+
 // introduce prints the first screen about a kind: what it is, a scenario, its main keys, and
 // where to read on.
 func (p *Page) introduce(c Catalog, s *experiments.System) {
@@ -35,7 +38,7 @@ func (p *Page) introduce(c Catalog, s *experiments.System) {
 
 // readOn names the commands to try after the introduction. The manual has links instead.
 func (p *Page) readOn(c Catalog, s *experiments.System) {
-	if p.markdown > 0 {
+	if p.markdownLevel > 0 {
 		return
 	}
 	rest := "all keys, events and measures"

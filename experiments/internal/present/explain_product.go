@@ -14,11 +14,15 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file explains a product: a preset, such as postgres, that configures a generic kind of system to
+// behave like real software. A Subject is anything that nines explain can describe; its fields are
+// category, owner, name, summary and the function that prints it.
+
 // products returns a subject for each product.
 func (c Catalog) products() (all []Subject) {
 	for _, one := range product.All(c.Registry) {
 		all = append(all, Subject{"product", "", one.Name, standsFor(one), func(p *Page) {
-			if p.Verbose || p.markdown > 0 {
+			if p.Verbose || p.markdownLevel > 0 {
 				p.wholeProduct(one)
 			} else {
 				p.productScreen(one)
@@ -98,16 +102,16 @@ func (p *Page) wholeProduct(one *product.Product) {
 	for _, s := range one.Settings {
 		settings = append(settings, table.Row{"  " + s.Name, s.Meaning()})
 	}
-	p.titled("Settings:", settings)
+	p.titledTable("Settings:", settings)
 	for _, d := range one.Differences {
 		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), differenceText(d)})
 	}
-	p.titled("Differences from the real product:", differences)
+	p.titledTable("Differences from the real product:", differences)
 	var others []table.Row
 	for _, a := range one.Architectures {
 		others = append(others, table.Row{"  " + a.Title, a.Condition()})
 	}
-	p.titled("These architectures are not modelled. If your settings select one, all verdicts are undecided:", others)
+	p.titledTable("These architectures are not modelled. If your settings select one, all verdicts are undecided:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
 		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Later cases override earlier ones, and the keys in your scenario override them all:")

@@ -18,7 +18,7 @@ func (p *Page) screen(parts ...func(*Page)) {
 	var texts []string
 	spareLines := screenLines
 	for _, part := range parts {
-		draft := &Page{Style: p.Style, program: p.program, Language: p.Language, markdown: p.markdown}
+		draft := &Page{Style: p.Style, program: p.program, Language: p.Language, markdownLevel: p.markdownLevel}
 		if part(draft); draft.Len() > 0 {
 			texts = append(texts, draft.String())
 			spareLines -= strings.Count(draft.String(), "\n")
@@ -34,7 +34,7 @@ func (p *Page) screen(parts ...func(*Page)) {
 
 // runnable prints a whole scenario, and how to run it.
 func (p *Page) runnable(name, scenario string) {
-	if p.markdown > 0 {
+	if p.markdownLevel > 0 {
 		p.Paragraphs("For example:")
 	} else {
 		file := name + ".yaml"

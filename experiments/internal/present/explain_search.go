@@ -52,7 +52,7 @@ func (c Catalog) searchable() (all []search.Entry) {
 func (c Catalog) prose(s Subject) (prose string) {
 	switch {
 	case s.Kind == "scenario":
-		file := c.written(s.Name)
+		file := c.lessonYAML(s.Name)
 		for _, key := range []string{"title", "lesson"} {
 			if n := file.Get(key); n != nil {
 				prose += n.Text + "\n" + language.Chinese.Text(n.Text) + "\n"
@@ -67,7 +67,8 @@ func (c Catalog) prose(s Subject) (prose string) {
 	case s.Kind == "product":
 		prose = product.Find(c.Registry, s.Name).Text
 	case s.Name != "words":
-		prose = s.Markdown(1)
+		const headingLevel = 1
+		prose = s.Markdown(headingLevel)
 	}
 	return prose
 }

@@ -14,6 +14,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file explains glossary terms, operations (ask.Verb) and scenario keys. A Subject is anything that
+// nines explain can describe; its fields are category, owner, name, summary and the function that prints
+// it.
+
 // glossary returns a subject for each term defined in the topics "words" and "anomalies", unless
 // one of others already has that name.
 func glossary(others []Subject) (all []Subject) {
@@ -102,7 +106,7 @@ func (c Catalog) keys(name string) (all []key) {
 	}
 	all = append(all, c.settings(name)...)
 	for _, lesson := range c.Registry.Shipped(experiments.Lessons) {
-		if changes := c.written(lesson).Get("study").Get("variants").Get(name); changes != nil {
+		if changes := c.lessonYAML(lesson).Get("study").Get("variants").Get(name); changes != nil {
 			meaning := "the scenario without changes"
 			if len(changes.Entries) > 0 {
 				meaning = changes.String()

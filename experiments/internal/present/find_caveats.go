@@ -11,11 +11,15 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
+// This file collects the caveats of find (Search) and find --most (Capacity). In a Capacity, Best is the
+// highest value that meets the goals, and Next the lowest that misses them or cannot be run. LeftOut names
+// the faults that the search excluded, and Skipped the expectations that it did not check.
+
 // Qualify sets RankedCaveats and Assumed from the file and from the chosen design.
 func (s *Search) Qualify(file *experiments.File) {
 	r := s.Result
 	chosen, _ := Chosen(r)
-	_, shown := distinct(r.Goals, r.Candidates)
+	_, shown := shownGoals(r.Goals, r.Candidates)
 	ofFile := file.Caveats
 	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return !g.Yearly }) {
 		ofFile = WithoutWindow(file)
@@ -31,7 +35,7 @@ func (s *Search) Qualify(file *experiments.File) {
 func (c *Capacity) Qualify(file *experiments.File) {
 	var ofValue caveat.List
 	if p := cmp.Or(c.Best, c.Next); p != nil {
-		_, shown := c.distinct()
+		_, shown := c.shownGoals()
 		ofValue = aboutShown(p.caveats(), c.restored().Goals, shown)
 	} else if len(c.Candidates) > 0 {
 		ofValue = c.Candidates[0].caveats()
@@ -77,7 +81,7 @@ func (l *limit) guessed() caveat.List {
 	return caveat.Of(caveat.GuessedCapacity, append(ofBottleneck, others...))
 }
 
-// aboutShown drops the caveats about hidden goals (see distinct), which would repeat those about
+// aboutShown drops the caveats about hidden goals (see shownGoals), which would repeat those about
 // yield.
 func aboutShown(all caveat.List, goals []find.Goal, shown []int) caveat.List {
 	for i, g := range goals {

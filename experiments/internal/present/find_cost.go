@@ -11,6 +11,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file presents the costs of the designs that find compares. A design has a Price if its cost is
+// measured in simulations, and is Unpriced until that has happened. Best is the cheapest design known to
+// meet the goals, Open the cheapest undecided one, and Next the runner-up or the nearest miss. Rivals may
+// meet the goals at a cost indistinguishable from that of Best. stats.Nine prints nine significant digits.
+
 // measuredCost is the JSON form of a find.Price. If Runs is 0, the cost is unknown.
 type measuredCost struct {
 	Low     *float64 `json:"low"` // null: no bound
@@ -76,11 +81,11 @@ func extraCost(c, than *find.Candidate) string {
 // closeCosts returns the headline for a search whose best design has rivals. r.Rivals must not be
 // empty.
 func closeCosts(r *find.Result, goal string) string {
-	others := priced(r.Rivals[0])
+	others := nameWithCost(r.Rivals[0])
 	if more := len(r.Rivals) - 1; more > 0 {
 		others += " and " + words.Count(more, "other design")
 	}
-	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cost is statistically indistinguishable from the cost of %s.", priced(r.Best), goal, others)
+	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cost is statistically indistinguishable from the cost of %s.", nameWithCost(r.Best), goal, others)
 }
 
 // costNotes returns the notes on measured costs that are too close to rank, or were never measured.

@@ -15,17 +15,21 @@ import (
 	"nines/sim"
 )
 
+// This file reads the oldest format of find.json. Demands are the goals. Zone is the tolerance of --zone,
+// and Narrow says that the best design needed it. The unit Between is a mean time between events, and
+// Judgement the verdict of a consistency check. Span is a duration.
+
 // fromFormat1 fills in the fields that format 1 of find.json lacks. It recovers them from the
 // goal's text, the two comment lines of the saved scenario, and the figure's CSV file. Those files
 // may be missing: estimates and verdicts do not depend on them. The phrases matched here are those
 // of that release, and must not follow today's wording.
 func (d *Searched) fromFormat1(folder Folder, registry *experiments.Registry) error {
-	for _, c := range []*cheapest{&d.cheapest, d.Nine} {
+	for _, c := range []*storedAnswer{&d.storedAnswer, d.Nine} {
 		if c == nil {
 			continue
 		}
 		for text := range strings.SplitSeq(c.Goal, " and ") {
-			x, err := readDemand(text, registry)
+			x, err := parseGoal(text, registry)
 			if err != nil {
 				return err
 			}
@@ -50,17 +54,17 @@ var (
 	costFlag   = regexp.MustCompile(`.* (?:--cost '([^']*)'|'--cost=([^']*)'|--cost[ =](\S+))`)
 )
 
-// readDemand parses the text of a goal without decoding its scenario.
-func readDemand(text string, registry *experiments.Registry) (demand, error) {
+// parseGoal parses the text of a goal without decoding its scenario.
+func parseGoal(text string, registry *experiments.Registry) (storedGoal, error) {
 	parts := goalParts.FindStringSubmatch(text)
 	if parts == nil {
-		return demand{}, fmt.Errorf("%q is not a valid goal", text)
+		return storedGoal{}, fmt.Errorf("%q is not a valid goal", text)
 	}
 	args := strings.Split(parts[2], ",")
 	for i := range args {
 		args[i] = strings.TrimSpace(args[i])
 	}
-	x := demand{Text: text, Measure: parts[1] + "(" + strings.Join(args, ", ") + ")", Relation: parts[3]}
+	x := storedGoal{Text: text, Measure: parts[1] + "(" + strings.Join(args, ", ") + ")", Relation: parts[3]}
 	unit := experiments.Judgement
 	if x.Relation != "" {
 		var ok bool

@@ -14,20 +14,25 @@ import (
 	"nines/experiments/year"
 )
 
+// This file defines the JSON of nines find, which searches candidate designs. Best is the cheapest design
+// known to meet the goals, Open the cheapest undecided one, and Next the runner-up or the nearest miss.
+// Nine is the answer for a goal with one more nine. Zone is the tolerance of --zone, and Narrow says that
+// Best needed it. Rivals cost about as much as Best. Unseen is the allowance for unobserved failures.
+
 // Searched is what find --json prints.
 type Searched struct {
 	Stamp
 	Scenario string      `json:"scenario"`
 	Seed     report.Seed `json:"seed"`
-	cheapest
-	Zone       float64      `json:"zone"`
-	Next       *candidate   `json:"next"`
-	Difference *Bounded     `json:"difference"` // next minus best
-	Nine       *cheapest    `json:"oneNineMore"`
-	Tried      int64        `json:"tried"`
-	Work       int64        `json:"work,omitempty"`
-	Candidates []*candidate `json:"candidates"`
-	Results    string       `json:"results,omitempty"`
+	storedAnswer
+	Zone       float64       `json:"zone"`
+	Next       *candidate    `json:"next"`
+	Difference *Bounded      `json:"difference"` // next minus best
+	Nine       *storedAnswer `json:"oneNineMore"`
+	Tried      int64         `json:"tried"`
+	Work       int64         `json:"work,omitempty"`
+	Candidates []*candidate  `json:"candidates"`
+	Results    string        `json:"results,omitempty"`
 
 	Formula     string   `json:"costFormula,omitempty"`
 	Paths       []string `json:"paths"` // of the settings, in order
@@ -39,19 +44,19 @@ type Searched struct {
 	RankedCaveats caveat.List        `json:"rankedCaveats,omitempty"`
 }
 
-// cheapest is the JSON form of a find.Answer.
-type cheapest struct {
+// storedAnswer is the JSON form of a find.Answer.
+type storedAnswer struct {
 	Goal   string      `json:"goal"`
 	Status find.Status `json:"status"`
 	Best   *candidate  `json:"best"`
 	Open   *candidate  `json:"undecided,omitempty"`
 
-	Demands []demand `json:"demands"` // the parts of Goal
+	Demands []storedGoal `json:"demands"` // the parts of Goal
 }
 
-// demand is the JSON form of a goal. It includes the unit, so that it can be displayed without a
+// storedGoal is the JSON form of a goal. It includes the unit, so that it can be displayed without a
 // registry of measures. Times are in seconds.
-type demand struct {
+type storedGoal struct {
 	Text      string   `json:"text"`
 	Measure   string   `json:"measure"`
 	Unit      unitName `json:"unit"`
@@ -81,16 +86,16 @@ func (n unitName) factor() float64 {
 	return 1
 }
 
-func demandsOf(goals []find.Goal) (all []demand) {
+func storedGoals(goals []find.Goal) (all []storedGoal) {
 	for _, g := range goals {
 		u := unitNames[g.Expression.Unit()]
-		all = append(all, demand{g.Text, g.Expression.Text, u, g.Expression.Measure.Counts, g.Relation, g.Value / u.factor(), g.Tolerance / u.factor(), g.Yearly})
+		all = append(all, storedGoal{g.Text, g.Expression.Text, u, g.Expression.Measure.Counts, g.Relation, g.Value / u.factor(), g.Tolerance / u.factor(), g.Yearly})
 	}
 	return all
 }
 
 // goal rebuilds enough of a goal to display it. The result cannot be evaluated.
-func (x demand) goal() find.Goal {
+func (x storedGoal) goal() find.Goal {
 	return find.Goal{Yearly: x.Yearly, Expectation: experiments.Expectation{
 		Text: x.Text, Relation: x.Relation, Value: x.Value * x.Unit.factor(), Tolerance: x.Tolerance * x.Unit.factor(),
 		Expression: experiments.Expression{Text: x.Measure, Measure: &experiments.Measure{Unit: x.Unit.unit(), Counts: x.Counts}},
@@ -156,7 +161,7 @@ func boundedOf(i stats.Interval) *Bounded {
 }
 
 func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
-	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
+	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: rejectionReason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
 		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Mode: e.Mode, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
@@ -193,12 +198,12 @@ func (s *Search) Document() Searched {
 	for _, c := range r.Rivals {
 		of[c].Measured.Rival = true
 	}
-	out.cheapest, out.Next = cheapest{goalsText(r.Goals), r.Status, of[r.Best], of[r.Open], demandsOf(r.Goals)}, of[r.Next]
+	out.storedAnswer, out.Next = storedAnswer{goalsText(r.Goals), r.Status, of[r.Best], of[r.Open], storedGoals(r.Goals)}, of[r.Next]
 	if hasDifference(r) {
 		out.Difference = boundedOf(report.InBaseUnit(r.Difference, r.Goals[0].Expression.Unit()))
 	}
 	if a := r.Nine; a != nil {
-		out.Nine = &cheapest{goalsText(a.Goals), a.Status, of[a.Best], of[a.Open], demandsOf(a.Goals)}
+		out.Nine = &storedAnswer{goalsText(a.Goals), a.Status, of[a.Best], of[a.Open], storedGoals(a.Goals)}
 	}
 	return out
 }

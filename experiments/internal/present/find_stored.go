@@ -17,6 +17,13 @@ import (
 	"nines/experiments/stats"
 )
 
+// This file holds the result of nines find, and restores it from its JSON form, Searched. Best is the
+// cheapest design known to meet the goals, Open the cheapest undecided one, and Next the runner-up or the
+// nearest miss. Nine is the answer for a goal with one more nine. Narrow says that Best needed the
+// tolerance of --zone. Rivals cost about as much as Best. LongRun is the verdict over a year or in steady
+// state. Collapse is a sentence on an overload collapse, and NamedCollapse the same with the name of the
+// design.
+
 // Search is the answer of find, with all that its text and its figure need.
 type Search struct {
 	Stamp
@@ -60,7 +67,7 @@ func withdrawMet(c *find.Candidate) {
 // Headline is the answer in a sentence or two.
 func (s *Search) Headline() string {
 	text := findAnswer(s.Result)
-	if c, _ := Chosen(s.Result); c != s.Result.Best && withheldSearch(s.Result) == "" {
+	if c, _ := Chosen(s.Result); c != s.Result.Best && missingCallsSentence(s.Result) == "" {
 		text += " " + cmp.Or(s.Result.Open, c).Why()
 	}
 	for _, c := range append([]*find.Candidate{s.Result.Best, s.Result.Open, s.Result.Next}, s.Result.Candidates...) {
@@ -78,13 +85,13 @@ func (s *Search) Headline() string {
 // Tell prints what the find command prints.
 func (s *Search) Tell(p *Page) {
 	p.Heading(p.Wrap(firstParagraph(s.Headline(), s.RankedCaveats), p.Style.Width))
-	p.designs(s)
+	p.candidatesAndNotes(s)
 }
 
 // Figure draws the goal that decides against the cost.
 func (s *Search) Figure() figures.Drawn {
 	f := s.Result.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})
-	f.Title, f.Caption = carryingFirst(s.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Caption = addTopCaveat(s.RankedCaveats, f.Title, f.Caption)
 	return figures.Drawn{Name: "frontier", Figure: f}
 }
 
@@ -121,13 +128,13 @@ func (d *Searched) result() (r *find.Result, err error) {
 		if !c.fitsGoals(len(d.Demands)) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
-		c.fromSentences(d.restore(c).Quoted())
+		c.upgradeOldFormat(d.restore(c).Quoted())
 		r.Candidates = append(r.Candidates, d.restore(c))
 		if c.Measured != nil && c.Measured.Rival {
 			r.Rivals = append(r.Rivals, r.Candidates[len(r.Candidates)-1])
 		}
 	}
-	if r.Answer, err = d.answer(d.cheapest, r); err != nil {
+	if r.Answer, err = d.answer(d.storedAnswer, r); err != nil {
 		return nil, err
 	}
 	r.Next = d.among(r, d.Next)
@@ -154,7 +161,7 @@ func (c *candidate) fitsGoals(n int) bool {
 }
 
 // answer restores a find.Answer, and checks that its status follows from its candidates.
-func (d *Searched) answer(c cheapest, r *find.Result) (find.Answer, error) {
+func (d *Searched) answer(c storedAnswer, r *find.Result) (find.Answer, error) {
 	a := find.Answer{Status: c.Status, Best: d.among(r, c.Best), Open: d.among(r, c.Open)}
 	for _, x := range c.Demands {
 		if !slices.Contains(unitNames, x.Unit) {

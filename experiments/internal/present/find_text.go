@@ -22,8 +22,17 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// designs prints the table of candidates and the notes below it.
-func (p *Page) designs(s *Search) {
+// This file prints the result of nines find. Best is the cheapest design known to meet the goals, Open the
+// cheapest undecided one, and Next the runner-up or the nearest miss. An Unpriced design has a cost that is
+// not measured yet.
+//
+// In an estimate, LongRun is the verdict over a year or in steady state, Unseen is the allowance for
+// unobserved failures, and Computed means that more runs would not refine it. The Slack of a goal is its
+// tolerance (--zone). The unit Judgement is the verdict of a consistency check. stats.Nine prints nine
+// significant digits.
+
+// candidatesAndNotes prints the table of candidates and the notes below it.
+func (p *Page) candidatesAndNotes(s *Search) {
 	r := s.Result
 	p.Line("")
 	p.candidates(r)
@@ -40,10 +49,10 @@ func (p *Page) designs(s *Search) {
 			notes = append(notes, fmt.Sprintf("%s misses the goal. %s", cheaper.Quoted(), cheaper.Why()))
 		}
 	}
-	shown, places := distinct(r.Goals, r.Candidates)
+	shown, places := shownGoals(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
 		if e.Mode != nil {
-			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), culpritAndHarm(*e.Mode)))
+			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), describeModeWithImpact(*e.Mode)))
 		} else if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c.Quoted(), e.Risk))
 		}
@@ -82,13 +91,13 @@ func goalsText(goals []find.Goal) string {
 	return strings.Join(texts, " and ")
 }
 
-// distinct returns the goals to display, and their indexes. It hides a goal on fulfilled that
+// shownGoals returns the goals to display, and their indexes. It hides a goal on fulfilled that
 // follows the same goal on yield, if both would print the same for every candidate.
-func distinct(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goal, places []int) {
+func shownGoals(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goal, places []int) {
 	for i, g := range goals {
 		differs := func(c *find.Candidate) bool {
 			e := c.Estimates
-			return e != nil && (reached(g, e[i]) != reached(g, e[i-1]) || e[i].LongRun != e[i-1].LongRun)
+			return e != nil && (estimateCell(g, e[i]) != estimateCell(g, e[i-1]) || e[i].LongRun != e[i-1].LongRun)
 		}
 		bound, onFulfilled := strings.CutPrefix(g.Text, "fulfilled(")
 		repeatsYield := i > 0 && onFulfilled && goals[i-1].Text == "yield("+bound
@@ -107,11 +116,13 @@ func noteOnHidden(goals []find.Goal, shown []int) []string {
 	return []string{"The share of requests completed, including asynchronous work (fulfilled), was also checked. It equals the availability (yield)."}
 }
 
-func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c.Quoted(), costOf(c)) }
+func nameWithCost(c *find.Candidate) string {
+	return fmt.Sprintf("%s (cost %s)", c.Quoted(), costOf(c))
+}
 
 // findAnswer returns the first sentence of the output: the verdict and the design that it names.
 func findAnswer(r *find.Result) string {
-	shown, _ := distinct(r.Goals, r.Candidates)
+	shown, _ := shownGoals(r.Goals, r.Candidates)
 	goal := goalsText(shown)
 	if r.Narrow {
 		goal += ", within the tolerance of --zone,"
@@ -120,22 +131,22 @@ func findAnswer(r *find.Result) string {
 	case r.Status == find.Met && r.Rivals != nil:
 		return closeCosts(r, goal)
 	case r.Status == find.Met:
-		return fmt.Sprintf("The cheapest design that meets %s is %s.", goal, priced(r.Best))
+		return fmt.Sprintf("The cheapest design that meets %s is %s.", goal, nameWithCost(r.Best))
 	case r.Status == find.Missed:
-		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, priced(r.Next))
+		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, nameWithCost(r.Next))
 	case r.Best != nil && r.Open.Unpriced():
-		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open.Quoted())
-	case withheldSearch(r) != "":
-		return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheldSearch(r), goal, priced(r.Open))
+		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", nameWithCost(r.Best), goal, r.Open.Quoted())
+	case missingCallsSentence(r) != "":
+		return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", missingCallsSentence(r), goal, nameWithCost(r.Open))
 	case r.Best == nil:
-		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may meet it is %s.", goal, priced(r.Open))
+		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may meet it is %s.", goal, nameWithCost(r.Open))
 	}
-	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))
+	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", nameWithCost(r.Best), goal, nameWithCost(r.Open))
 }
 
-// withheldSearch explains an undecided search whose imported scenario may lack calls. It returns ""
+// missingCallsSentence explains an undecided search whose imported scenario may lack calls. It returns ""
 // in every other case.
-func withheldSearch(r *find.Result) string {
+func missingCallsSentence(r *find.Result) string {
 	if r.Best != nil || r.Open == nil {
 		return ""
 	}
@@ -152,7 +163,7 @@ func (p *Page) candidates(r *find.Result) {
 	for _, label := range r.Candidates[0].Labels() {
 		header = append(header, label)
 	}
-	shown, places := distinct(r.Goals, r.Candidates)
+	shown, places := shownGoals(r.Goals, r.Candidates)
 	for _, g := range shown {
 		header = append(header, columnOf(g, shown))
 	}
@@ -197,7 +208,7 @@ func candidateRow(r *find.Result, c *find.Candidate, goals []int) table.Row {
 	}
 	for _, i := range goals {
 		if row = append(row, ""); c.Estimates != nil {
-			row[len(row)-1] = reached(r.Goals[i], c.Estimates[i])
+			row[len(row)-1] = estimateCell(r.Goals[i], c.Estimates[i])
 		}
 	}
 	if c == r.Best {
@@ -206,9 +217,9 @@ func candidateRow(r *find.Result, c *find.Candidate, goals []int) table.Row {
 	return append(row, c.Status)
 }
 
-// reached formats an estimate for the table, with enough digits that rounding never moves it onto
+// estimateCell formats an estimate for the table, with enough digits that rounding never moves it onto
 // or across a limit of the goal.
-func reached(g find.Goal, e find.Estimate) string {
+func estimateCell(g find.Goal, e find.Estimate) string {
 	i := e.Interval
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
 	case e.LongRun == find.Missed: // the estimate from short runs would contradict the verdict
@@ -216,7 +227,7 @@ func reached(g find.Goal, e find.Estimate) string {
 	case e.Method == judge.NoValue:
 		return judge.NoValue
 	case g.Yearly:
-		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High}, g.Limits()...)
+		return formatAvailability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High}, g.Limits()...)
 	case rule && i.Value > 0:
 		return "violated"
 	case rule:
@@ -231,7 +242,8 @@ func reached(g find.Goal, e find.Estimate) string {
 func hasDifference(r *find.Result) bool {
 	d := r.Difference
 	estimated := r.Best != nil && r.Next != nil && d.High-d.Low < math.Inf(1)
-	return estimated && r.Goals[0].Expression.Unit() != experiments.Between
+	const meanTimeBetweenEvents = experiments.Between
+	return estimated && r.Goals[0].Expression.Unit() != meanTimeBetweenEvents
 }
 
 // runnerUp returns the note that compares the next design with the best, in the first goal's
@@ -240,9 +252,9 @@ func runnerUp(r *find.Result) string {
 	if r.Best == nil || r.Next == nil {
 		return ""
 	}
-	text := "The runner-up is " + priced(r.Next) + "."
+	text := "The runner-up is " + nameWithCost(r.Next) + "."
 	if r.Next.Status == find.Missed {
-		text = "All other designs that were tried miss the goal. The nearest is " + priced(r.Next) + "."
+		text = "All other designs that were tried miss the goal. The nearest is " + nameWithCost(r.Next) + "."
 	}
 	g, d, way := r.Goals[0], r.Difference, 0
 	if d.Value < 0 {
@@ -255,7 +267,7 @@ func runnerUp(r *find.Result) string {
 		return text + " Runs with the same requests and faults showed no difference."
 	case g.Yearly:
 		bad := year.Estimate{Value: d.Value * year.Minutes, Low: d.Low * year.Minutes, High: d.High * year.Minutes}
-		text += fmt.Sprintf(" Under the same faults it has %s %s minutes of downtime a year", minutes(bad), [...]string{"fewer", "more"}[way])
+		text += fmt.Sprintf(" Under the same faults it has %s %s minutes of downtime a year", formatEstimate(bad), [...]string{"fewer", "more"}[way])
 	default:
 		c, half := report.ScaleOf(g.Expression, d.High).Differences(), report.Half(d)
 		its := "With the same requests and faults, its"
@@ -284,11 +296,11 @@ func oneNineMore(r *find.Result) string {
 	case a.Best == r.Best:
 		return text + "costs nothing: the best design meets that too."
 	case a.Best == nil:
-		return text + "is undecided. The cheapest design that may meet it is " + priced(a.Open) + "."
+		return text + "is undecided. The cheapest design that may meet it is " + nameWithCost(a.Open) + "."
 	}
 	text += fmt.Sprintf("costs %s more, with %s.", extraCost(a.Best, r.Best), a.Best.Quoted())
 	if a.Open != nil {
-		text += " The cheaper " + priced(a.Open) + " may meet it too."
+		text += " The cheaper " + nameWithCost(a.Open) + " may meet it too."
 	}
 	return text
 }
@@ -336,8 +348,8 @@ func zones(goals []find.Goal) string {
 	return "Tolerance (--zone): " + words.List(ends, "and") + " may pass, unless the design is shown to miss the goal."
 }
 
-// reason says in one line why a candidate is invalid or refused.
-func reason(c *find.Candidate) string {
+// rejectionReason says in one line why a candidate is invalid or refused.
+func rejectionReason(c *find.Candidate) string {
 	if all, ok := errors.AsType[*document.Errors](c.Err); ok {
 		return all.List[0].Message
 	} else if c.Err != nil {
@@ -350,10 +362,10 @@ func reason(c *find.Candidate) string {
 func leftOut(r *find.Result) (notes []string) {
 	count := make(map[string]int64)
 	for _, c := range r.Candidates {
-		count[reason(c)]++
+		count[rejectionReason(c)]++
 	}
 	for _, c := range r.Candidates {
-		why, who := reason(c), c.Quoted()+" is"
+		why, who := rejectionReason(c), c.Quoted()+" is"
 		if count[why] > 1 {
 			who = fmt.Sprintf("%s and %d more are", c.Quoted(), count[why]-1)
 		}

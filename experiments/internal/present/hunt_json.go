@@ -8,6 +8,10 @@ import (
 	"nines/experiments/report"
 )
 
+// This file defines the JSON of nines hunt, which tries random fault schedules (worlds) until one violates
+// an invariant (a rule). An unreached system is one that no workload reaches. Differences are known
+// differences between a model and the real product.
+
 // Hunted is what hunt --json prints.
 type Hunted struct {
 	Scenario  string      `json:"scenario"`

@@ -15,6 +15,10 @@ import (
 	"nines/sim"
 )
 
+// This file stores the result of nines hunt, which tries random fault schedules until one violates an
+// invariant (Rule). In a trace.Violation, Witness has the operations that show the violation, and Story its
+// timeline.
+
 // Witness is the counterexample of a hunt, as its results folder stores it.
 type Witness struct {
 	Stamp

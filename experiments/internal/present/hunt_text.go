@@ -17,6 +17,11 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints the result of nines hunt. A world is one random fault schedule, and a rule is an
+// invariant; Judged counts the schedules in which it could be checked. Struck has the occurrences of one
+// kind of fault: Met counts them by system state, Probed counts the schedules that were rerun without that
+// kind, and Mattered those that then ran differently.
+
 // Found prints a counterexample. If path is not empty, it adds the commands to run, explain and
 // draw that file.
 func (p *Page) Found(w *Witness, path string) {

@@ -49,7 +49,7 @@ func (w *Weaknesses) Expectations() *report.Document {
 		if w.Strict {
 			text, status = text+", regions included", r.StrictStatus()
 		}
-		cases := []report.Expectation{{Text: text, Status: caseStatus(status == spof.None, status == spof.Found), Found: weakness(r)}}
+		cases := []report.Expectation{{Text: text, Status: caseStatus(status == spof.None, status == spof.Found), Found: spofParagraph(r)}}
 		if w.Interrupted {
 			cases = append(cases, completionCase(w.Interrupted))
 		}
@@ -71,7 +71,7 @@ func addSuite(d *report.Document, name string, cases ...report.Expectation) {
 // because an empty suite would look like a lost report.
 func (y OneYear) testCases() (cases []report.Expectation) {
 	if y.Goal > 0 {
-		found := append([]string{y.shares() + "."}, culpritSentences([]OneYear{y})...)
+		found := append([]string{y.availabilitySentence() + "."}, topCauseSentences([]OneYear{y})...)
 		cases = append(cases, report.Expectation{
 			Text: fmt.Sprintf("the goal of %.10g%%", 100*y.Goal), Status: caseStatus(y.Met, y.Missed),
 			Found: strings.Join(found, " "), Why: cmp.Or(y.Advice, y.Judged().Unknown.What),
@@ -80,8 +80,8 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 	for _, r := range y.Rules {
 		cases = append(cases, report.Expectation{Text: r.Text, Status: caseStatus(r.Met, r.Missed), Found: ruleEvidence(r), Why: r.Why})
 	}
-	if cases == nil && y.withheld() != "" {
-		cases = append(cases, report.Expectation{Text: "no call is missing", Status: run.Undecided.String(), Found: y.shares() + ".", Why: y.withheld()})
+	if cases == nil && y.missingCallsSentence() != "" {
+		cases = append(cases, report.Expectation{Text: "no call is missing", Status: run.Undecided.String(), Found: y.availabilitySentence() + ".", Why: y.missingCallsSentence()})
 	}
 	if y.Interrupted {
 		for i := range cases {
@@ -99,9 +99,9 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 func ruleEvidence(r year.Rule) string {
 	switch {
 	case r.Share != nil:
-		return availability(*r.Share, limitOrNone(r.Limit)...)
+		return formatAvailability(*r.Share, limitOrNone(r.Limit)...)
 	case r.Mean != nil:
-		return goalWord(1, r.Met, r.Missed) + " by the yearly mean"
+		return verdictWord(r.Met, r.Missed) + " by the yearly mean"
 	}
 	return fmt.Sprintf("violated in %d of %d trials", r.Broken, r.Episodes)
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints nines list. A Subject is one entry, and its kind is its category, such as "fault" or
+// "measure".
+
 // categorySummaries describes each of kinds in the overview of List.
 var categorySummaries = map[string]string{
 	"scenario":     "lessons that are ready to run: cap, failover, breaker, ...",

@@ -13,7 +13,7 @@ import (
 // Markdown returns the output of explain for a subject, for the manual. Its headings have
 // the given level, which is at least 1.
 func (s Subject) Markdown(level int) string {
-	p := &Page{markdown: level}
+	p := &Page{markdownLevel: level}
 	s.tell(p)
 	return strings.Trim(emptyLines.ReplaceAllString(p.String(), "\n\n"), "\n") + "\n"
 }
@@ -54,7 +54,7 @@ func escapedCells(row table.Row) (cells []string) {
 // code prints lines without wrapping them. Callers indent them by two spaces for the terminal;
 // in Markdown, a fenced block replaces that indentation.
 func (p *Page) code(lines ...string) {
-	if p.markdown == 0 {
+	if p.markdownLevel == 0 {
 		p.Verbatim(strings.Join(lines, "\n"))
 		return
 	}

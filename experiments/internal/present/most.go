@@ -23,6 +23,11 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file presents find --most, which searches for the highest value of a setting (Path) that meets the
+// goals (Demands). A probe is one value that was tried. Best is the highest value that meets the goals, and
+// Next the lowest that misses them or cannot be run. Busy lists resources, the most utilised first. Yield
+// is availability. Doubt says why a verdict from short runs could not be confirmed for the long term.
+
 // MostFile holds the answer of find --most.
 const MostFile = "most.json"
 
@@ -55,7 +60,7 @@ type limit struct {
 	Next       *probe         `json:"next"`
 	Tried      int            `json:"tried"`
 	Candidates []*probe       `json:"candidates"`
-	Demands    []demand       `json:"demands"`
+	Demands    []storedGoal   `json:"demands"`
 	LeftOut    []string       `json:"faultsLeftOut,omitempty"`
 	Remarks    []string       `json:"remarks,omitempty"`
 	Guesses    []string       `json:"guesses,omitempty"`
@@ -109,7 +114,7 @@ func (c *Capacity) Take(all []*find.Limit) *find.Limit {
 func limitOf(l *find.Limit) limit {
 	out := limit{
 		Variant: l.Variant, Goal: goalsText(l.Goals), Status: l.Status, Path: l.Path, Unit: l.Unit,
-		Tried: len(l.Probes), Demands: demandsOf(l.Goals), LeftOut: l.LeftOut, Remarks: l.Remarks,
+		Tried: len(l.Probes), Demands: storedGoals(l.Goals), LeftOut: l.LeftOut, Remarks: l.Remarks,
 		Doubt: l.Doubt, Why: l.Why, Remedy: l.Remedy, Skipped: l.Skipped, Guesses: l.Guesses, remarks: l.Caveats,
 	}
 	for _, p := range l.Probes {
@@ -140,7 +145,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 		lacksBest := l.Status == find.Met && l.Best == nil
 		lacksNext := l.Status != find.Undecided && l.Next == nil
 		switch {
-		case len(l.Demands) == 0 || slices.ContainsFunc(l.Demands, func(x demand) bool { return !slices.Contains(unitNames, x.Unit) }):
+		case len(l.Demands) == 0 || slices.ContainsFunc(l.Demands, func(x storedGoal) bool { return !slices.Contains(unitNames, x.Unit) }):
 			return nil, damaged(MostFile, "a goal has no unit")
 		case len(l.Candidates) == 0 || slices.ContainsFunc(l.Candidates, wrong):
 			return nil, damaged(MostFile, "a candidate does not have one value for each goal")
@@ -148,7 +153,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 			return nil, damaged(MostFile, "its verdict does not agree with its candidates")
 		}
 	}
-	c.fromSentences()
+	c.upgradeOldFormat()
 	if c.RankedCaveats == nil {
 		c.Qualify(new(experiments.File))
 	}
@@ -157,7 +162,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 
 // restored returns as much of the limit as its table and its figure need.
 func (l *limit) restored() *find.Limit {
-	out, reader := &find.Limit{Variant: l.Variant, Path: l.Path, Unit: l.Unit}, Searched{cheapest: cheapest{Demands: l.Demands}}
+	out, reader := &find.Limit{Variant: l.Variant, Path: l.Path, Unit: l.Unit}, Searched{storedAnswer: storedAnswer{Demands: l.Demands}}
 	for _, x := range l.Demands {
 		out.Goals = append(out.Goals, x.goal())
 	}
@@ -170,15 +175,15 @@ func (l *limit) restored() *find.Limit {
 	return out
 }
 
-func (l *limit) distinct() ([]find.Goal, []int) {
+func (l *limit) shownGoals() ([]find.Goal, []int) {
 	restored, tried := l.restored(), []*find.Candidate(nil)
 	for _, p := range restored.Probes {
 		tried = append(tried, p.Candidate)
 	}
-	return distinct(restored.Goals, tried)
+	return shownGoals(restored.Goals, tried)
 }
 
-func (l *limit) value(p *probe) string { return p.Settings[l.Path] }
+func (l *limit) valueLabel(p *probe) string { return p.Settings[l.Path] }
 
 // Headline is the answer in a sentence or two.
 func (c *Capacity) Headline() string {
@@ -187,13 +192,13 @@ func (c *Capacity) Headline() string {
 		if p != nil && p.Collapse != "" {
 			text += " " + p.NamedCollapse
 			if p == c.Next && c.Best != nil {
-				text += " In longer runs, this may happen at " + c.value(c.Best) + " too."
+				text += " In longer runs, this may happen at " + c.valueLabel(c.Best) + " too."
 			}
 			break
 		}
 	}
 	if c.LeftOut != nil {
-		text += " This result excludes the " + words.Agree(len(c.LeftOut), "fault ", "faults ") + some(words.Quoted(c.LeftOut), 3) + "."
+		text += " This result excludes the " + words.Agree(len(c.LeftOut), "fault ", "faults ") + listUpTo(words.Quoted(c.LeftOut), namesInSentence) + "."
 	}
 	if c.Variant != "" {
 		text = fmt.Sprintf("Variant %q. %s", c.Variant, text)
@@ -206,52 +211,54 @@ func (c *Capacity) Headline() string {
 
 // answer returns the first sentence of the output: the verdict, and what is known of the limit.
 func (l *limit) answer() string {
-	shown, _ := l.distinct()
+	shown, _ := l.shownGoals()
 	goal := goalsText(shown)
 	bracketed := l.Best != nil && l.Next != nil && l.Next.Status == find.Missed
 	switch {
 	case l.Status == find.Met:
-		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.value(l.Best), l.value(l.Next))
+		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.valueLabel(l.Best), l.valueLabel(l.Next))
 	case l.Status == find.Missed:
-		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.value(l.Next))
-	case l.withheld() != "":
-		return fmt.Sprintf("%s Without these calls, %s can reach %s.", l.withheld(), l.Path, l.value(l.Best))
+		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.valueLabel(l.Next))
+	case l.missingCallsSentence() != "":
+		return fmt.Sprintf("%s Without these calls, %s can reach %s.", l.missingCallsSentence(), l.Path, l.valueLabel(l.Best))
 	case l.Best != nil && l.Best.Status != find.Met: // the search was interrupted
-		text := fmt.Sprintf("Undecided: %s of %s may meet %s", l.Path, l.value(l.Best), goal)
+		text := fmt.Sprintf("Undecided: %s of %s may meet %s", l.Path, l.valueLabel(l.Best), goal)
 		if bracketed {
-			text += "; " + l.value(l.Next) + " misses it"
+			text += "; " + l.valueLabel(l.Next) + " misses it"
 		}
 		return text + "."
 	case l.Doubt != "" && bracketed:
-		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but long-term behaviour is unknown. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
+		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but long-term behaviour is unknown. %s", l.Path, goal, l.valueLabel(l.Best), l.valueLabel(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
-		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, l.value(l.Best), goal, l.Doubt)
+		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, l.valueLabel(l.Best), goal, l.Doubt)
 	case l.Doubt != "":
 		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, goal, l.Doubt)
 	case l.Best == nil:
 		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, goal)
 	case !bracketed:
-		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.value(l.Best), goal)
+		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.valueLabel(l.Best), goal)
 	}
-	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.value(l.Best), l.value(l.Next))
+	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.valueLabel(l.Best), l.valueLabel(l.Next))
 }
 
-// withheld explains why a value that met the goals gets no verdict: its imported scenario may lack
+// missingCallsSentence explains why a value that met the goals gets no verdict: its imported scenario may lack
 // calls. It returns "" in every other case.
-func (l *limit) withheld() string {
+func (l *limit) missingCallsSentence() string {
 	if l.Best == nil {
 		return ""
 	}
 	return undecidedBecause(judge.NoAllClearWith(l.Best.caveats()))
 }
 
-func resource(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
-func busy(r find.Resource) string     { return fmt.Sprintf("%s, %.0f%%", resource(r), 100*r.Utilisation) }
+func resourceName(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
+func busy(r find.Resource) string {
+	return fmt.Sprintf("%s, %.0f%%", resourceName(r), 100*r.Utilisation)
+}
 
-// quotedResource is resource for use in a sentence, where the name of a system is quoted.
+// quotedResource is resourceName for use in a sentence, where the name of a system is quoted.
 func quotedResource(r find.Resource) string {
 	r.System = judge.QuotedSystem(r.System)
-	return resource(r)
+	return resourceName(r)
 }
 
 // bottleneck returns the sentence about the busiest resource at the highest value that meets the
@@ -261,7 +268,7 @@ func (l *limit) bottleneck() string {
 	case l.Best == nil:
 		return ""
 	case b == nil:
-		return "No core, thread or disk is busy at " + l.value(l.Best) + "."
+		return "No core, thread or disk is busy at " + l.valueLabel(l.Best) + "."
 	case b.Utilisation < busyHigh:
 		return fmt.Sprintf("No resource is near saturation at that value; busiest: the %s, %.0f%% utilised.", quotedResource(*b), 100*b.Utilisation)
 	default:
@@ -276,10 +283,10 @@ func (c *Capacity) Tell(p *Page) {
 	for _, l := range c.Variants {
 		row := table.Row{l.Variant, "none", "none", l.bottleneck()}
 		if l.Best != nil {
-			row[1] = l.value(l.Best)
+			row[1] = l.valueLabel(l.Best)
 		}
 		if l.Next != nil && l.Next.Status == find.Missed {
-			row[2] = l.value(l.Next)
+			row[2] = l.valueLabel(l.Next)
 		}
 		variants = append(variants, row)
 	}
@@ -294,7 +301,7 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	p.probes(&c.limit)
 	p.Line("")
-	notes := slices.Concat(c.notes(c.isUnexplained()), assumedNotes(c.Assumed), laterCaveats(c.RankedCaveats))
+	notes := slices.Concat(c.notes(c.hasUnmeasuredBottleneck()), assumedNotes(c.Assumed), laterCaveats(c.RankedCaveats))
 	hadShorterRuns := func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }
 	if c.Best != nil && slices.ContainsFunc(c.Candidates, hadShorterRuns) {
 		notes = append(notes, "Some other values were measured in shorter runs, so their results may be optimistic.")
@@ -306,17 +313,17 @@ func (c *Capacity) Tell(p *Page) {
 func (p *Page) probes(l *limit) {
 	const shown = 8
 	t, restored, header := report.NewTable(), l.restored(), table.Row{l.Path[strings.LastIndex(l.Path, ".")+1:]}
-	goals, places := l.distinct()
+	goals, places := l.shownGoals()
 	for _, g := range goals {
 		header = append(header, columnOf(g, goals))
 	}
 	t.AppendHeader(append(header, "busiest", "goal"))
 	from := max(0, min(slices.Index(restored.Probes, restored.Best)+1-shown/2, len(l.Candidates)-shown))
 	for i, one := range l.Candidates {
-		row := table.Row{l.value(one)}
+		row := table.Row{l.valueLabel(one)}
 		for _, j := range places {
 			if row = append(row, ""); restored.Probes[i].Estimates != nil {
-				row[len(row)-1] = reached(restored.Goals[j], restored.Probes[i].Estimates[j])
+				row[len(row)-1] = estimateCell(restored.Goals[j], restored.Probes[i].Estimates[j])
 			}
 		}
 		if row = append(row, "", one.Status); len(one.Busy) > 0 {
@@ -335,11 +342,11 @@ func (p *Page) probes(l *limit) {
 	}
 }
 
-const uncounted = "The limit may also come from a resource whose utilisation is not measured, such as the consumers of a log or the prefetch limit of a queue."
+const unmeasuredResourceNote = "The limit may also come from a resource whose utilisation is not measured, such as the consumers of a log or the prefetch limit of a queue."
 
-// isUnexplained reports whether the design is overloaded just above a value at which no measured
+// hasUnmeasuredBottleneck reports whether the design is overloaded just above a value at which no measured
 // resource is near saturation. The real bottleneck is then probably one that is not measured.
-func (l *limit) isUnexplained() bool {
+func (l *limit) hasUnmeasuredBottleneck() bool {
 	// Heuristic: 20% more load takes a utilisation of 70% only to 84%, which is no overload.
 	const justAbove, spareCapacity = 1.2, 0.7
 	if l.Best == nil || l.Next == nil {
@@ -353,7 +360,7 @@ func (l *limit) isUnexplained() bool {
 // notes returns the sentences below the table. withUncounted adds the one about unmeasured
 // resources.
 func (l *limit) notes(withUncounted bool) (notes []string) {
-	_, shown := l.distinct()
+	_, shown := l.shownGoals()
 	if l.Why != "" {
 		notes = append(notes, l.Why)
 	}
@@ -362,20 +369,20 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 			notes = append(notes, fmt.Sprintf("Next busiest: %s, %.0f%%.", quotedResource(b.Busy[1]), 100*b.Busy[1].Utilisation))
 		}
 		if withUncounted {
-			notes = append(notes, uncounted)
+			notes = append(notes, unmeasuredResourceNote)
 		}
-		onYield := func(x demand) bool { return strings.Contains(x.Measure, "yield(") }
+		onYield := func(x storedGoal) bool { return strings.Contains(x.Measure, "yield(") }
 		const suggestedYield = 0.99 // the goal that the note recommends
 		if b.Yield < suggestedYield && !slices.ContainsFunc(l.Demands, onYield) {
-			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and latency is measured only for those: add --goal 99%%.", l.value(b), percentBeside(float64(b.Yield), suggestedYield)))
+			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and latency is measured only for those: add --goal 99%%.", l.valueLabel(b), percentBeside(float64(b.Yield), suggestedYield)))
 		}
 		length := time.Duration(float64(b.Seconds) * 1e9)
-		notes = append(notes, fmt.Sprintf("%s was measured in %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
+		notes = append(notes, fmt.Sprintf("%s was measured in %s of %s.", l.valueLabel(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
 	}
-	hasOtherAdvice := l.Doubt != "" || l.Remedy == find.LongerRuns || l.withheld() != ""
+	hasOtherAdvice := l.Doubt != "" || l.Remedy == find.LongerRuns || l.missingCallsSentence() != ""
 	switch {
 	case l.Next != nil && l.Next.Why != "":
-		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
+		notes = append(notes, l.valueLabel(l.Next)+" cannot be run: "+l.Next.Why+".")
 	case l.Status == find.Undecided && !hasOtherAdvice:
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
@@ -386,14 +393,15 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 
 // percentBeside formats a share in percent, with enough decimals to keep it on its side of limit.
 func percentBeside(share, limit float64) string {
-	return digits.Percent(share, digits.ForPercent(1, []float64{limit}, share))
+	const decimalsMin = 1
+	return digits.Percent(share, digits.ForPercent(decimalsMin, []float64{limit}, share))
 }
 
 // Figure draws the goal that decides against the values that were tried.
 func (c *Capacity) Figure() figures.Drawn {
 	file := experiments.File{Name: c.Scenario}
 	f := c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})
-	f.Title, f.Caption = carryingFirst(c.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Caption = addTopCaveat(c.RankedCaveats, f.Title, f.Caption)
 	return figures.Drawn{Name: "capacity", Figure: f}
 }
 

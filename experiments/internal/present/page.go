@@ -24,7 +24,7 @@ type Page struct {
 	Verbose   bool              // tell all of a product, and not only what fits on a screen
 	OneScreen bool              // stop after the first screen of list and of a kind, so that it does not scroll away
 
-	markdown int // the level of headings, if the text is for the manual; 0: for a terminal
+	markdownLevel int // the level of headings, if the text is for the manual; 0: for a terminal
 }
 
 // NewPage begins a text that Print writes to out.
@@ -48,8 +48,8 @@ func (p *Page) Line(format string, args ...any) { fmt.Fprintf(p, format+"\n", ar
 
 // Heading prints a line that stands out.
 func (p *Page) Heading(words string) {
-	if p.markdown > 0 {
-		p.Line("\n%s %s\n", strings.Repeat("#", p.markdown), escaped(words))
+	if p.markdownLevel > 0 {
+		p.Line("\n%s %s\n", strings.Repeat("#", p.markdownLevel), escaped(words))
 		return
 	}
 	p.Line("%s", p.Style.Bold(words))
@@ -131,7 +131,7 @@ func (p *Page) block(of kind, lines []string) {
 			p.Heading(strings.TrimPrefix(line, headingMark))
 		}
 	case proseLine:
-		if p.markdown > 0 {
+		if p.markdownLevel > 0 {
 			p.Line("\n%s\n", escaped(strings.Join(lines, " ")))
 			return
 		}
@@ -185,7 +185,7 @@ const roomLeast = 20
 
 // Table prints rows whose last column is wrapped where the terminal ends.
 func (p *Page) Table(header table.Row, rows []table.Row) {
-	if p.markdown > 0 {
+	if p.markdownLevel > 0 {
 		p.markdownTable(header, rows)
 		return
 	}

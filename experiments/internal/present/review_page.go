@@ -27,9 +27,9 @@ func (r *Review) Markdown(src Source) []byte {
 		_, later := v.caveats.Split()
 		points := layout.Paragraph(v.singlePoints(v.stoppingSites(s)))
 		d.Sections = append(d.Sections, v.verdictSection(s), v.adviceSection(),
-			layout.Section{Title: v.say("Failure modes"), Blocks: []layout.Block{points, v.modesTable(namedUsually)}},
+			layout.Section{Title: v.say("Failure modes"), Blocks: []layout.Block{points, v.modesTable(usualModeRows)}},
 			layout.Section{Title: v.say("Capacity"), Blocks: []layout.Block{layout.Paragraph(v.capacity())}},
-			layout.Section{Title: v.say("Assumptions"), Blocks: []layout.Block{v.faultsTable(s), append(v.loads(s), later.EachIn(v.Text)...)}},
+			layout.Section{Title: v.say("Assumptions"), Blocks: []layout.Block{v.faultsTable(s), append(v.workloadList(s), later.EachIn(v.Text)...)}},
 		)
 	}
 	return d.Markdown()

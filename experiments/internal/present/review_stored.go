@@ -111,7 +111,7 @@ func ReadReview(folder Folder) (*Review, error) {
 		if !isOneDesign {
 			return nil, damaged(ReviewFile, "a variant is not the review of one design")
 		}
-		if why := cmp.Or(one.flaw(), adviceFlaw(one.Advice)); why != "" {
+		if why := cmp.Or(one.inconsistency(), adviceFlaw(one.Advice)); why != "" {
 			return nil, damaged(ReviewFile, why)
 		}
 	}
@@ -126,7 +126,7 @@ func adviceFlaw(a remedy.Advice) string {
 		return "its changes have no status"
 	case slices.ContainsFunc(a.Remedies, func(r remedy.Remedy) bool { return len(r.Changes) == 0 }):
 		return "a remedy changes nothing"
-	case claimsGoalMet && exceeds(a.Improved.Judged()):
+	case claimsGoalMet && mayExceedBudget(a.Improved.Judged()):
 		return "it says that its changes meet the goal, and its numbers do not"
 	}
 	return ""

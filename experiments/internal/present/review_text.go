@@ -12,6 +12,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file prints nines review on a terminal. A remedy is a recommended change, and a limit is a problem
+// that remains after all remedies. BadMinutes is the yearly downtime. An Unmodelled design has an
+// architecture that nines has no model of.
+
 // reviewLines leaves room for the names of the files and a prompt on a screen of 24 lines.
 const reviewLines = 20
 
@@ -45,14 +49,14 @@ func (r *Review) Opening(l language.Language) string {
 
 // opening is the verdict with its numbers and leading caveats.
 func (v yearView) opening() string {
-	text := paragraph(v.headline(), v.numbersInWords(), v.qualification(), v.doubt())
+	text := paragraph(v.headline(), v.numbersInWords(), v.qualification(), v.whyUndecided())
 	if v.year.Unmodelled() { // the numbers would not describe the user's architecture
 		text = paragraph(v.headline(), v.qualification())
 	}
 	if v.year.Variant == "" {
 		return text
 	}
-	return v.say("Variant {1}: {2}", v.name(v.year.Variant), text)
+	return v.say("Variant {1}: {2}", v.quote(v.year.Variant), text)
 }
 
 // NoImprovedFile says why the results folder has no improved.yaml.
@@ -86,10 +90,10 @@ func (p *Page) review(r *Review, d detailLevel) {
 	if hidden := len(advice.Remedies) - len(shown); hidden > 0 {
 		more = v.say("The report has {1} more.", strconv.Itoa(hidden))
 	}
-	if best.Met && v.singleMachines() != nil { // no remedy or limit names them then
+	if best.Met && v.singlePointMachines() != nil { // no remedy or limit names them then
 		points = v.singlePoints(nil)
 	}
-	if v.newDifferences() != nil {
+	if v.newProductDifferences() != nil {
 		differs = v.say("The real products may behave differently; see the report.")
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
@@ -121,7 +125,7 @@ func (v yearView) largestModes(most int) layout.Table {
 			if v.target(m) != "" {
 				name = v.say("{1}: {2}", name, v.target(m))
 			}
-			t.Rows = append(t.Rows, []layout.Cell{{Text: name}, {Text: v.withInterval(v.downtime(withoutTinySavings(m.BadMinutes, v.year.Result)))}})
+			t.Rows = append(t.Rows, []layout.Cell{{Text: name}, {Text: v.withInterval(v.downtime(clampSmallNegative(m.BadMinutes, v.year.Result)))}})
 		}
 	}
 	return t
@@ -140,5 +144,5 @@ func (p *Page) cells(t layout.Table) {
 			rows[1+i] = append(rows[1+i], row[column].Text)
 		}
 	}
-	p.fitted(rows)
+	p.fitTable(rows)
 }

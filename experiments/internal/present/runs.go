@@ -16,6 +16,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file explains the runs of a results folder. A story is a timeline. An episode is one occurrence of a
+// fault, and is Missed if it found no target. The unit Between is a mean time between events, and Judgement
+// the verdict of a consistency check. Chance is the share of runs in which an event happens.
+
 // ErrOtherRun means that this version of nines cannot reproduce a stored run.
 var ErrOtherRun = errors.New("it is not the same run")
 

@@ -19,6 +19,16 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file words the result of nines spof, the search for single points of failure. A spof.Loss is one
+// simulated failure. Its outcome Stops is a lasting outage, and Degrades means lasting errors. Singles
+// selects machine and site failures by outcome. Regions does the same for region failures, which only
+// StrictStatus counts.
+//
+// A Fragile failure leaves the system at risk of overload collapse. PodLosses take down all pods of a
+// deployment. Gathered is set if earlier outages had concentrated pods on the node or site that fails. Cost
+// is the share of requests lost within Horizon. A load is a workload. Withheld means undecided only because
+// the scenario may lack calls.
+
 // The files of the folder of spof, besides its figure and scenarios.
 const (
 	SpofFile = "spof.json"
@@ -136,7 +146,7 @@ func spofCaveats(r *spof.Result) caveat.List {
 
 // Headline is the answer in a sentence or two.
 func (w *Weaknesses) Headline() string {
-	text := weakness(w.Result)
+	text := spofParagraph(w.Result)
 	if w.Variant != "" {
 		text = "Variant " + strconv.Quote(w.Variant) + ". " + text
 	}
@@ -146,20 +156,20 @@ func (w *Weaknesses) Headline() string {
 	return text
 }
 
-// weakness returns the opening paragraph for one variant.
-func weakness(r *spof.Result) string { return strings.Join(weaknessSentences(r), " ") }
+// spofParagraph returns the opening paragraph for one variant.
+func spofParagraph(r *spof.Result) string { return strings.Join(spofSentences(r), " ") }
 
-// weaknessSentences returns the verdict on a variant, and then what qualifies it.
-func weaknessSentences(r *spof.Result) []string {
+// spofSentences returns the verdict on a variant, and then what qualifies it.
+func spofSentences(r *spof.Result) []string {
 	all := slices.Concat(findings(r), []string{collapseWarning(r), flappingWarning(r)}, regionDoubts(r))
 	if r.SurvivesAll() {
-		all = append(all, unjudgedPlaces(r))
+		all = append(all, unevaluatedSitesNote(r))
 		if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 {
 			all = append(all, "Acknowledged writes are lost if "+lossName(r.Losses[i])+" fails.")
 		}
 	}
 	if r.Status != spof.Found {
-		all = append(all, outages(r), lesserHarm(r))
+		all = append(all, longOutageWarning(r), lesserHarm(r))
 	}
 	return slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" })
 }
@@ -177,9 +187,9 @@ func findings(r *spof.Result) []string {
 		if first.Behind != "" {
 			all = append(all, "The requests get a response, but their asynchronous work does not complete in "+strconv.Quote(first.Behind)+".")
 		}
-		return slices.Concat(all, []string{defaultBalancers(r), fatal}, gatherings(r))
+		return slices.Concat(all, []string{defaultBalancers(r), fatal}, concentratedPodFindings(r))
 	case r.Status == spof.Unknown:
-		pods := gatherings(r)
+		pods := concentratedPodFindings(r)
 		if r.Withheld {
 			pods = podFindings(r.PodLosses())
 		}
@@ -197,7 +207,7 @@ func findings(r *spof.Result) []string {
 func lesserHarm(r *spof.Result) string {
 	if partly := r.Singles(spof.Degrades); partly != nil {
 		conjunction := "But"
-		if outages(r) != "" { // the previous sentence already begins with "But"
+		if longOutageWarning(r) != "" { // the previous sentence already begins with "But"
 			conjunction = "And"
 		}
 		text := fmt.Sprintf("%s if %s fails, %s.", conjunction, lossName(partly[0]), lastingErrors(partly[0]))
@@ -209,14 +219,14 @@ func lesserHarm(r *spof.Result) string {
 	isAllClear := r.Status == spof.None && r.Regions(spof.Stops) == nil && r.PodLosses() == nil
 	if brief := r.Singles(spof.Recovers); brief != nil && isAllClear {
 		slowest := slices.MaxFunc(brief, func(a, b *spof.Loss) int { return cmp.Compare(a.Recovered, b.Recovered) })
-		return fmt.Sprintf("The slowest recovery took %s, after %s failed.", roughly(slowest.Recovered), lossName(slowest))
+		return fmt.Sprintf("The slowest recovery took %s, after %s failed.", roundedDuration(slowest.Recovered), lossName(slowest))
 	}
 	return ""
 }
 
-// outages warns of machine and site failures that cause a long but temporary outage. It skips those that
+// longOutageWarning warns of machine and site failures that cause a long but temporary outage. It skips those that
 // findings already reports as losing all pods, and returns "" if none remain.
-func outages(r *spof.Result) string {
+func longOutageWarning(r *spof.Result) string {
 	var losses []*spof.Loss
 	var loads []string
 	for _, l := range r.Losses {
@@ -240,8 +250,8 @@ func outages(r *spof.Result) string {
 	return "But nearly all requests" + whose + " fail for a minute or more if " + anyLoss(losses, namesInSentence) + " fails."
 }
 
-// harmedLoad returns the name of the worst-affected workload, or "" if all are affected equally.
-func harmedLoad(l *spof.Loss) string {
+// worstWorkload returns the name of the worst-affected workload, or "" if all are affected equally.
+func worstWorkload(l *spof.Loss) string {
 	worst := l.WorstLoad()
 	if slices.ContainsFunc(l.Loads, func(h spof.LoadHarm) bool { return h.Cost().Value < worst.Cost().Value }) {
 		return worst.Load
@@ -249,8 +259,8 @@ func harmedLoad(l *spof.Loss) string {
 	return ""
 }
 
-// some lists up to most names and counts the rest: "a, b and 3 more".
-func some(names []string, most int) string {
+// listUpTo lists up to most names and counts the rest: "a, b and 3 more".
+func listUpTo(names []string, most int) string {
 	if len(names) <= most {
 		return words.List(names, "and")
 	}
@@ -269,8 +279,8 @@ func percent(share stats.Number) string {
 	}
 }
 
-// roughly formats a duration to whole seconds, or to tenths below 10s. It never prints zero.
-func roughly(seconds stats.Number) string {
+// roundedDuration formats a duration to whole seconds, or to tenths below 10s. It never prints zero.
+func roundedDuration(seconds stats.Number) string {
 	d := time.Duration(float64(seconds) * 1e9)
 	if d >= 10*time.Second {
 		return sim.FormatDuration(d.Round(time.Second))
@@ -278,17 +288,17 @@ func roughly(seconds stats.Number) string {
 	return sim.FormatDuration(max(100*time.Millisecond, d.Round(100*time.Millisecond)))
 }
 
-// outcome returns the "outcome" cell of a failure: its steady state, followed by any side effects.
-func outcome(l *spof.Loss) (text string) {
+// outcomeText returns the "outcome" cell of a failure: its steady state, followed by any side effects.
+func outcomeText(l *spof.Loss) (text string) {
 	switch l.Outcome {
 	case spof.Stops:
 		text = "lasting outage for " + affectedWorkloads(l)
 	case spof.Degrades:
 		text = lastingErrors(l)
 	case spof.Recovers:
-		text = "recovers within " + roughly(l.Recovered)
+		text = "recovers within " + roundedDuration(l.Recovered)
 	case spof.Undecided:
-		text = "undecided after " + roughly(l.Watched)
+		text = "undecided after " + roundedDuration(l.Watched)
 	case spof.Unjudged:
 		text = "not evaluated"
 	default:
@@ -308,7 +318,7 @@ func outcome(l *spof.Loss) (text string) {
 		text += "; loses " + words.Count(int(l.LostWrites), "acknowledged write")
 	}
 	if l.Equals != nil && l.Outcome == spof.Stops {
-		text += "; likewise for " + some(l.Equals, namesInAside)
+		text += "; likewise for " + listUpTo(l.Equals, namesInAside)
 	}
 	if l.Along != nil {
 		text += "; excludes " + words.Some(words.Quoted(l.Along), namesInAside) + " (located there)"
@@ -341,7 +351,7 @@ func summary(r *spof.Result) string {
 		return "none, but if " + lossName(partly[0]) + " fails, " + lastingErrors(partly[0])
 	case r.PodLosses() != nil:
 		l := r.PodLosses()[0]
-		return "none, but every pod of " + some(words.Quoted(l.AllPodsOf), namesInAside) + " is lost if " + targetName(l) + " fails"
+		return "none, but every pod of " + listUpTo(words.Quoted(l.AllPodsOf), namesInAside) + " is lost if " + targetName(l) + " fails"
 	case len(r.Fragile()) > 0:
 		return "none, but a risk of overload collapse if " + anyLoss(r.Fragile(), namesInSentence) + " fails"
 	case len(r.Flapping()) > 0:
@@ -363,26 +373,26 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 	shown := spof.Shown(w.Losses)
 	for _, l := range shown {
-		rows = append(rows, table.Row{lossLabel(l), harm(l) + ofLoad(harmedLoad(l)), outcome(l)})
+		rows = append(rows, table.Row{lossLabel(l), harm(l) + ofLoad(worstWorkload(l)), outcomeText(l)})
 	}
 	if rows != nil {
 		p.Line("")
-		p.Table(table.Row{"what fails", "requests lost, first " + roughly(w.Horizon), "outcome"}, rows)
+		p.Table(table.Row{"what fails", "requests lost, first " + roundedDuration(w.Horizon), "outcome"}, rows)
 	}
 	if more := len(w.Losses) - len(shown); more > 0 {
 		p.Line("and %d more in %s", more, PageFile)
 	}
 	p.Line("")
-	notes := slices.Concat(notesOn(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats))
+	notes := slices.Concat(spofNotes(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats))
 	p.Verbatim(p.Wrap(strings.Join(append(notes, "Brackets are 95% confidence intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
 		p.Line("\nrerun   %s", shown[0].Command)
 	}
 }
 
-// notesOn returns the notes below the table: likely causes, useful flags, and a warning if the baseline
+// spofNotes returns the notes below the table: likely causes, useful flags, and a warning if the baseline
 // itself has errors.
-func notesOn(r *spof.Result) (notes []string) {
+func spofNotes(r *spof.Result) (notes []string) {
 	if r.Status == spof.Found && r.Why != "" {
 		notes = append(notes, "There may be more: "+r.Why+".")
 	}

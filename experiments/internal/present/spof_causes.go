@@ -8,6 +8,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file explains the findings of nines spof. A spof.Loss is one simulated failure. Its outcome Stops is
+// a lasting outage, and Degrades means lasting errors. Singles selects machine and site failures by
+// outcome. Unchecked names the affected systems that have no health check. StrictStatus also counts region
+// failures.
+
 // defaultBalancers explains single points of failure that are implicit load balancers, which users will
 // not find in their scenario. It returns "" if there are none.
 func defaultBalancers(r *spof.Result) string {
@@ -44,7 +49,7 @@ func causeNotes(r *spof.Result) (notes []string) {
 		}
 	}
 	if explained != nil {
-		notes = append(notes, "Some requests keep failing if "+anyLoss(explained, namesInSentence)+" fails: there is no health check for "+some(words.Quoted(systems), namesInSentence)+
+		notes = append(notes, "Some requests keep failing if "+anyLoss(explained, namesInSentence)+" fails: there is no health check for "+listUpTo(words.Quoted(systems), namesInSentence)+
 			", so a crashed machine still receives requests. To add a health check, set `check: 5s`.")
 	}
 	if unexplained != nil {

@@ -7,6 +7,10 @@ import (
 	"nines/experiments/internal/verdicts/spof"
 )
 
+// This file reports the stress test of nines spof, which briefly pauses (stalls) a service to see whether
+// the system recovers. A spof.Loss is one simulated failure. It is Fragile if it causes a lasting outage
+// only with that test, and Unprovoked if the test was skipped.
+
 // collapseWarning names the failures after which the stress test caused an overload collapse. It returns
 // "" if no stress test did.
 func collapseWarning(r *spof.Result) string {

@@ -11,6 +11,10 @@ import (
 	"nines/plots"
 )
 
+// This file draws the result of nines spof. A spof.Loss is one simulated failure, and its Cost is the share
+// of requests lost. A Fragile failure leaves the system at risk of overload collapse. Baselines is set only
+// if there are several workloads.
+
 // drawnOutcomes maps the outcomes in losses.csv to the words that the figure shows.
 var drawnOutcomes = map[string]string{
 	string(spof.Stops):    "lasting outage",
@@ -24,7 +28,7 @@ var drawnOutcomes = map[string]string{
 func (w *Weaknesses) Figure() figures.Drawn {
 	file, shown := experiments.File{Name: w.Scenario}, spof.Shown(w.Losses)
 	f := plots.Bars{
-		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roughly(w.Horizon) + " after the loss, %", High: 100},
+		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roundedDuration(w.Horizon) + " after the loss, %", High: 100},
 		Caption: fmt.Sprintf("The worst %d of %d failures, each compared with a fault-free run of the same requests. Losing all machines of a system at once does not count as a single point of failure.",
 			len(shown), len(w.Losses)),
 		Provenance: plots.Provenance{Method: "95 % confidence intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
@@ -56,6 +60,6 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	if shown == nil {
 		f.Caption, f.Rows = "No failure was simulated.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
 	}
-	f.Title, f.Caption = carryingFirst(w.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Caption = addTopCaveat(w.RankedCaveats, f.Title, f.Caption)
 	return figures.Drawn{Name: "losses", Title: "Impact of each failure", Alt: w.Headline(), Figure: f}
 }

@@ -9,6 +9,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file names the failures (spof.Loss) that nines spof simulates. Gathered is set if earlier outages
+// had concentrated pods on the node or site that fails. Its Crowding is set if those are only some of the
+// pods of a deployment.
+
 // How many names a sentence lists before it only counts the rest. The limits keep the answer on one screen.
 const (
 	namesInAside    = 2 // in a secondary clause or a table cell
@@ -25,7 +29,7 @@ func lossName(l *spof.Loss) string {
 	if c := l.Gathered.Crowding; c != nil {
 		return fmt.Sprintf("%s with %d of %d pods of %q", targetName(l), c.Pods, c.Of, c.Deployment)
 	}
-	return targetName(l) + " with all pods of " + some(words.Quoted(l.AllPodsOf), namesInAside)
+	return targetName(l) + " with all pods of " + listUpTo(words.Quoted(l.AllPodsOf), namesInAside)
 }
 
 // lossLabel is lossName without quotation marks, for the label of a row.
@@ -52,10 +56,14 @@ func eachLoss(losses []*spof.Loss, name func(*spof.Loss) string) (names []string
 }
 
 // lossNames lists up to limit failures, joined by "and".
-func lossNames(losses []*spof.Loss, limit int) string { return some(eachLoss(losses, lossName), limit) }
+func lossNames(losses []*spof.Loss, limit int) string {
+	return listUpTo(eachLoss(losses, lossName), limit)
+}
 
 // lossLabels is lossNames for a table cell or a label.
-func lossLabels(losses []*spof.Loss) string { return some(eachLoss(losses, lossLabel), namesInSummary) }
+func lossLabels(losses []*spof.Loss) string {
+	return listUpTo(eachLoss(losses, lossLabel), namesInSummary)
+}
 
 // anyLoss lists up to limit failures, joined by "or". In a condition, "and" would suggest that they
 // must happen together.
@@ -73,7 +81,7 @@ func affectedWorkloads(l *spof.Loss) string {
 	for _, name := range l.Affected {
 		names = append(names, spof.QuoteAffected(name))
 	}
-	return some(names, namesInSentence)
+	return listUpTo(names, namesInSentence)
 }
 
 // lastingErrors states the steady-state error rate of the worst-affected workload.

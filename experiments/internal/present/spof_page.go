@@ -11,6 +11,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file builds the HTML report of nines spof. A spof.Loss is one simulated failure. Its outcome Stops
+// is a lasting outage, and Degrades means lasting errors. Singles selects machine and site failures by
+// outcome. A Fragile failure leaves the system at risk of overload collapse. StrictStatus also counts
+// region failures.
+
 // Page returns the HTML report, which lists every failure. worst is a run of the top-ranked failure for
 // the diagram, or nil.
 func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation) []byte {
@@ -37,7 +42,7 @@ func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation
 // Good only if there are no lasting errors, long outages, lost deployments or risks of collapse either.
 func (w *Weaknesses) tone() layout.Tone {
 	doubtful := slices.Concat(w.Singles(spof.Degrades), w.Regions(spof.Degrades), w.Fragile(), w.Flapping(), w.PodLosses())
-	isSound := w.StrictStatus() == spof.None && len(doubtful) == 0 && w.Collapse == nil && outages(w.Result) == ""
+	isSound := w.StrictStatus() == spof.None && len(doubtful) == 0 && w.Collapse == nil && longOutageWarning(w.Result) == ""
 	return toneOf(isSound && !w.Interrupted, w.Verdict() == spof.Found)
 }
 
@@ -56,7 +61,7 @@ func (w *Weaknesses) comparisonSection() (s layout.Section) {
 
 // verdictSection returns the verdict on one variant, with its warnings and notes.
 func (w *Weaknesses) verdictSection() (s layout.Section) {
-	sentences := weaknessSentences(w.Result)
+	sentences := spofSentences(w.Result)
 	if w.Interrupted {
 		sentences = slices.Insert(sentences, 1, interruptedNote)
 	}
@@ -65,7 +70,7 @@ func (w *Weaknesses) verdictSection() (s layout.Section) {
 		verdict.Subject = "Variant " + w.Variant
 	}
 	s.Add(verdict, layout.Terms{{Label: "Warning", Text: strings.Join(w.Warnings, "\n")}})
-	s.Add(layout.List(slices.Concat(notesOn(w.Result), reviewNotes(w.Result))))
+	s.Add(layout.List(slices.Concat(spofNotes(w.Result), reviewNotes(w.Result))))
 	return s
 }
 
@@ -103,10 +108,10 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 // lossesSection lists each failure with the command that reproduces it, and then the lower-ranked caveats.
 func (w *Weaknesses) lossesSection() layout.Section {
 	s := layout.Section{Title: "Impact of each failure"}
-	t := layout.Table{Columns: []string{"What fails", "Requests lost in " + roughly(w.Horizon), "Outcome", "Runs"}}
+	t := layout.Table{Columns: []string{"What fails", "Requests lost in " + roundedDuration(w.Horizon), "Outcome", "Runs"}}
 	commands := layout.Folded{Title: "Commands to reproduce each failure"}
 	for _, l := range w.Losses {
-		fate := layout.Cell{Text: outcome(l)}
+		fate := layout.Cell{Text: outcomeText(l)}
 		if l.Sort != spof.System {
 			fate.Tone = map[spof.Outcome]layout.Tone{spof.Stops: layout.Bad, spof.Degrades: layout.Open, spof.Undecided: layout.Open}[l.Outcome]
 		}
@@ -130,7 +135,7 @@ func harmCell(l *spof.Loss) (c layout.Cell) {
 		return c
 	}
 	h := l.Cost()
-	c.Text, c.Bar = percent(h.Value)+"%"+ofLoad(harmedLoad(l)), &layout.Bar{Value: float64(h.Value)}
+	c.Text, c.Bar = percent(h.Value)+"%"+ofLoad(worstWorkload(l)), &layout.Bar{Value: float64(h.Value)}
 	if l.Runs > 1 && h.Low < h.High {
 		c.Detail = percent(h.Low) + " to " + percent(h.High)
 		c.Bar.Low, c.Bar.High = float64(h.Low), float64(h.High)

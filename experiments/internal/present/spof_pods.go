@@ -10,6 +10,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file describes simulated failures (spof.Loss) that take down all pods of a deployment. Gathered is
+// set if earlier outages had concentrated pods on the node or site that fails.
+
 // podFindings describes the first of the ranked failures that take down all pods of a deployment, and how
 // to prevent it. Any sentence but the first may be empty.
 func podFindings(losses []*spof.Loss) []string {
@@ -20,16 +23,16 @@ func podFindings(losses []*spof.Loss) []string {
 	return []string{podsPlace(worst), podsHarm(worst), otherDeployments(losses), podsRemedy(worst)}
 }
 
-// gatherings is a shorter podFindings, for use after a more serious finding. It covers only pods
+// concentratedPodFindings is a shorter podFindings, for use after a more serious finding. It covers only pods
 // concentrated by earlier outages, which a reader cannot see in the scenario.
-func gatherings(r *spof.Result) []string {
+func concentratedPodFindings(r *spof.Result) []string {
 	return podFindings(slices.DeleteFunc(r.PodLosses(), func(l *spof.Loss) bool { return l.Gathered == nil }))
 }
 
 // podsPlace says where all the pods run, and which earlier outages moved them there.
 func podsPlace(l *spof.Loss) string {
 	if l.Gathered == nil {
-		return fmt.Sprintf("Every pod of %s runs on %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l))
+		return fmt.Sprintf("Every pod of %s runs on %s.", listUpTo(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l))
 	}
 	var earlier []string
 	for _, name := range l.Gathered.After {
@@ -38,7 +41,7 @@ func podsPlace(l *spof.Loss) string {
 		}
 		earlier = append(earlier, name)
 	}
-	return fmt.Sprintf("All pods of %s end up on %s after an outage of %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l), some(earlier, namesInSentence))
+	return fmt.Sprintf("All pods of %s end up on %s after an outage of %s.", listUpTo(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l), listUpTo(earlier, namesInSentence))
 }
 
 // podsHarm says for how long requests fail when the pods are lost. It returns "" for lasting errors, which
@@ -50,9 +53,9 @@ func podsHarm(l *spof.Loss) string {
 	case l.Outcome == spof.Harmless:
 		return "No request failed when those pods were lost."
 	case l.Outages() != nil:
-		return "If those pods are lost, nearly all requests of a workload fail for " + roughly(l.Recovered) + "."
+		return "If those pods are lost, nearly all requests of a workload fail for " + roundedDuration(l.Recovered) + "."
 	}
-	return "If those pods are lost, requests fail for " + roughly(l.Recovered) + "."
+	return "If those pods are lost, requests fail for " + roundedDuration(l.Recovered) + "."
 }
 
 // otherDeployments names the deployments that lose all pods in some failure other than the first, or
@@ -69,7 +72,7 @@ func otherDeployments(losses []*spof.Loss) string {
 	if others == nil {
 		return ""
 	}
-	return "A single failure can also take down every pod of " + some(words.Quoted(others), namesInSentence) + "."
+	return "A single failure can also take down every pod of " + listUpTo(words.Quoted(others), namesInSentence) + "."
 }
 
 func podsRemedy(l *spof.Loss) string {

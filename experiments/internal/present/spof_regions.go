@@ -7,6 +7,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file describes the failures of whole regions. A spof.Loss is one simulated failure. Its outcome
+// Stops is a lasting outage, and Degrades means lasting errors. Regions selects region failures by outcome,
+// and Singles machine and site failures.
+
 // fatalRegions names the regions whose failure causes a lasting outage, or returns "".
 func fatalRegions(r *spof.Result) string {
 	fatal := r.Regions(spof.Stops)
@@ -35,8 +39,8 @@ func regionDoubts(r *spof.Result) (sentences []string) {
 	return sentences
 }
 
-// unjudgedPlaces names the site and the regions that have all the users. It is empty if there are none.
-func unjudgedPlaces(r *spof.Result) string {
+// unevaluatedSitesNote names the site and the regions that have all the users. It is empty if there are none.
+func unevaluatedSitesNote(r *spof.Result) string {
 	places := slices.Concat(r.Singles(spof.Unjudged), r.Regions(spof.Unjudged))
 	if len(places) == 0 {
 		return ""

@@ -52,20 +52,20 @@ func isAbout(c caveat.Caveat, measure string) bool {
 	return slices.Contains(c.Parts, measure) || c.Code == caveat.StoredRemark && strings.HasPrefix(c.Statement(), measure)
 }
 
-// fromSentences fills in NamedCollapse, which old folders lack, by inserting the candidate's name
+// upgradeOldFormat fills in NamedCollapse, which old folders lack, by inserting the candidate's name
 // into the stored sentence on its overload collapse.
-func (c *candidate) fromSentences(name string) {
+func (c *candidate) upgradeOldFormat(name string) {
 	if c.NamedCollapse == "" {
 		c.NamedCollapse = strings.Replace(c.Collapse, ":", " with "+name+":", 1)
 	}
 }
 
-// fromSentences fills in what old folders of find --most lack: the NamedCollapse of each value
+// upgradeOldFormat fills in what old folders of find --most lack: the NamedCollapse of each value
 // tried, and the Remedy.
-func (l *limit) fromSentences() {
+func (l *limit) upgradeOldFormat() {
 	for _, p := range append([]*probe{l.Best, l.Next}, l.Candidates...) {
 		if p != nil {
-			p.fromSentences(l.value(p))
+			p.upgradeOldFormat(l.valueLabel(p))
 		}
 	}
 	if l.Remedy == "" && strings.Contains(l.Why, "--set") {

@@ -147,7 +147,7 @@ func (c Catalog) owners(is func(*experiments.Measure) bool) (names []string) {
 // waits until the scenario is explained.
 func (c Catalog) Shipped(name string) Subject {
 	title := ""
-	if n := c.written(name).Get("title"); n != nil {
+	if n := c.lessonYAML(name).Get("title"); n != nil {
 		title = n.Text
 	}
 	return Subject{"scenario", "", name, title, func(p *Page) {
@@ -161,8 +161,8 @@ func (c Catalog) Shipped(name string) Subject {
 	}}
 }
 
-// written returns the YAML tree of a built-in scenario, or nil if it does not parse.
-func (c Catalog) written(name string) *document.Node {
+// lessonYAML returns the YAML tree of a built-in scenario, or nil if it does not parse.
+func (c Catalog) lessonYAML(name string) *document.Node {
 	raw, _ := c.Registry.Open(experiments.Lessons, name)
 	parsed, err := document.Parse(name, raw)
 	if err != nil {

@@ -13,6 +13,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
+// This file prints nines validate, which compares simulations with known results. A row is one
+// configuration, and a claim compares one of its measures with the expected value. A mutant is Red if the
+// row detected it.
+
 // Validation prints the results of validate table by table, followed by a summary. With mutants, it
 // adds which deliberate errors each row detected. pagePath is empty if no HTML report was saved,
 // and again is the command that repeats the validation.

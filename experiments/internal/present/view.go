@@ -16,6 +16,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file has the wording that the reports of year and review share. Text translates a sentence, and
+// wording.Part a fragment from the named section of the translation catalog. A year.Mode is a failure mode:
+// a fault (RiskName) and the machines that it hits. Mode.Part names their system or their role in it.
+
 // wording makes sentences in one language.
 type wording struct{ language.Language }
 
@@ -23,9 +27,9 @@ type wording struct{ language.Language }
 // literal, because a test scans the source to check that each one is translated.
 func (w wording) say(format string, values ...string) string { return w.Format(format, values...) }
 
-// name sets off a name that the user chose, so that it cannot be read as a word of the sentence.
+// quote sets off a name that the user chose, so that it cannot be read as a word of the sentence.
 // Dotted names such as db.leader need no quotation marks, nor do Latin letters within Chinese text.
-func (w wording) name(name string) string {
+func (w wording) quote(name string) string {
 	switch {
 	case strings.Contains(name, "."):
 		return name
@@ -37,10 +41,10 @@ func (w wording) name(name string) string {
 	return name
 }
 
-// names applies name to each element.
-func (w wording) names(names []string) (quoted []string) {
+// quoteEach applies quote to each element.
+func (w wording) quoteEach(names []string) (quoted []string) {
 	for _, name := range names {
-		quoted = append(quoted, w.name(name))
+		quoted = append(quoted, w.quote(name))
 	}
 	return quoted
 }
@@ -56,8 +60,8 @@ func (w wording) list(names []string) string {
 	return w.say("{1}, {2}", names[0], w.list(names[1:]))
 }
 
-// few is like list, but shortens a long list to "a, b, c and 5 more".
-func (w wording) few(names []string) string {
+// shortList is like list, but shortens a long list to "a, b, c and 5 more".
+func (w wording) shortList(names []string) string {
 	const shown = 3
 	if len(names) <= shown+1 {
 		return w.list(names)
@@ -110,9 +114,9 @@ func toneOf(met, missed bool) layout.Tone {
 // review commands share it.
 type yearView struct {
 	wording
-	year    OneYear // the numbers that the goal applies to, which may include asynchronous work
-	whole   OneYear // the original estimate, with both yield and fulfilled
-	caveats caveat.List
+	year     OneYear // the numbers that the goal applies to, which may include asynchronous work
+	original OneYear // the original estimate, with both yield and fulfilled
+	caveats  caveat.List
 
 	// Only a review knows these.
 	unfinished bool     // remedies or capacity are missing
@@ -122,19 +126,19 @@ type yearView struct {
 
 func newYearView(one OneYear, caveats caveat.List, l language.Language) yearView {
 	judged, _ := judgedYears([]OneYear{one})
-	return yearView{wording: wording{l}, year: judged[0], whole: one, caveats: caveats}
+	return yearView{wording: wording{l}, year: judged[0], original: one, caveats: caveats}
 }
 
 // downtime prints minutes, with enough digits to tell them from the error budget.
 func (v yearView) downtime(e year.Estimate) (value, interval string) {
-	return v.estimate(e, budgetLeft(v.year.Result, 0)...)
+	return v.estimate(e, budgetLimits(v.year.Result)...)
 }
 
 // cause names a failure mode in a sentence.
 func (v yearView) cause(m year.Mode) string {
 	risk := v.Part("mode", m.RiskName)
 	switch {
-	case isCalm(m):
+	case isFaultFree(m):
 		return v.say("fault-free operation")
 	case m.System == "":
 		return v.say(`the fault "{1}"`, risk)
@@ -158,7 +162,7 @@ func (v yearView) target(m year.Mode) string {
 	if pods == "" {
 		return v.machinesHit(m)
 	}
-	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, v.name(m.Deployment)))
+	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, v.quote(m.Deployment)))
 }
 
 // machinesHit describes the machines of a failure mode by role, such as the leader of "db". It returns ""
@@ -168,21 +172,21 @@ func (v yearView) machinesHit(m year.Mode) string {
 	case m.System == "":
 		return ""
 	case slices.Contains(v.providers, m.System):
-		return v.say("the provider {1}", v.name(m.System))
+		return v.say("the provider {1}", v.quote(m.System))
 	case m.AtOnce > 1:
-		return v.say("{1} machines of {2}", words.Grouped(m.AtOnce), v.name(m.Part()))
+		return v.say("{1} machines of {2}", words.Grouped(m.AtOnce), v.quote(m.Part()))
 	case m.Role == judge.BalancerRole && m.Sole:
-		return v.say("the only load balancer of {1}", v.name(m.System))
+		return v.say("the only load balancer of {1}", v.quote(m.System))
 	case m.Role == judge.BalancerRole:
-		return v.say("a load balancer of {1}", v.name(m.System))
+		return v.say("a load balancer of {1}", v.quote(m.System))
 	case isOnlyPod(m):
-		return v.say("the only pod of {1}", v.name(m.System))
+		return v.say("the only pod of {1}", v.quote(m.System))
 	case m.Sole:
-		return v.say("the only machine of {1}", v.name(m.Part()))
+		return v.say("the only machine of {1}", v.quote(m.Part()))
 	case m.Rank == string(modes.Leader):
-		return v.say("the leader of {1}", v.name(m.Part()))
+		return v.say("the leader of {1}", v.quote(m.Part()))
 	case m.Rank == string(modes.Follower):
-		return v.say("a follower of {1}", v.name(m.Part()))
+		return v.say("a follower of {1}", v.quote(m.Part()))
 	}
-	return v.say("a machine of {1}", v.name(m.Part()))
+	return v.say("a machine of {1}", v.quote(m.Part()))
 }

@@ -14,6 +14,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file words the advice of nines review. A remedy is a simulated change to the design, and a limit is
+// a problem that remains after all remedies. Improved is the yearly estimate with all recommended remedies.
+// BadMinutes is the yearly downtime, and Budget the error budget. Judged returns the numbers that the goal
+// applies to, which may count incomplete asynchronous work as downtime. say and Text translate.
+
 // AdviceText is remedy.Advice in the words of one language. Its lists have the same order.
 type AdviceText struct {
 	Summary            string
@@ -141,9 +146,9 @@ func (v reviewView) refused() string {
 	return paragraph(v.say("Rejected: {1}.", text.Title), text.Drawbacks[0])
 }
 
-// newDifferences returns the known differences from real products that affect the improved design but not
+// newProductDifferences returns the known differences from real products that affect the improved design but not
 // the original.
-func (v reviewView) newDifferences() (all []string) {
+func (v reviewView) newProductDifferences() (all []string) {
 	if v.review.Advice.Improved == nil {
 		return nil
 	}
@@ -189,10 +194,10 @@ func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 	for _, alike := range groupedBy(changes, withoutSystem) {
 		var own, systems []string
 		for _, c := range alike {
-			own, systems = append(own, v.Text(c.Title)), append(systems, v.name(c.System))
+			own, systems = append(own, v.Text(c.Title)), append(systems, v.quote(c.System))
 		}
 		if len(alike) > spelledMax {
-			own = []string{v.say("{1} (likewise {2})", own[0], v.few(systems[1:]))}
+			own = []string{v.say("{1} (likewise {2})", own[0], v.shortList(systems[1:]))}
 		}
 		titles = append(titles, own...)
 	}
@@ -236,17 +241,17 @@ func (v reviewView) drawback(d remedy.Drawback) string {
 		return v.say("Acknowledged writes are lost about {1} times a year instead of {2}.", roughPlain(d.After), roughPlain(d.Before))
 	case remedy.FalseFailovers:
 		if d.Before == 0 {
-			return v.say("A pause of {1} in {2} then triggers an unnecessary failover.", roughTime(d.After), v.name(d.Of))
+			return v.say("A pause of {1} in {2} then triggers an unnecessary failover.", roughTime(d.After), v.quote(d.Of))
 		}
-		return v.say("A pause of {1} in {2} then triggers an unnecessary failover; without the change, it takes a pause of {3}.", roughTime(d.After), v.name(d.Of), roughTime(d.Before))
+		return v.say("A pause of {1} in {2} then triggers an unnecessary failover; without the change, it takes a pause of {3}.", roughTime(d.After), v.quote(d.Of), roughTime(d.Before))
 	case remedy.Latency:
-		return v.say("The mean latency of {1} rises from {2} to {3}.", v.name(d.Of), roughTime(d.Before), roughTime(d.After))
+		return v.say("The mean latency of {1} rises from {2} to {3}.", v.quote(d.Of), roughTime(d.Before), roughTime(d.After))
 	case remedy.MoreDowntime:
 		return v.say(`The downtime from "{1}" rises from {2} to {3} minutes a year.`, v.Part("mode", d.Of), roughPlain(d.Before), roughPlain(d.After))
 	case remedy.CanCollapse:
-		return v.say("The design then risks overload collapse if {1} pauses.", v.name(d.Of))
+		return v.say("The design then risks overload collapse if {1} pauses.", v.quote(d.Of))
 	case remedy.UnratedSite:
-		return v.say("The saving assumes that site {1} never fails.", v.name(d.Of))
+		return v.say("The saving assumes that site {1} never fails.", v.quote(d.Of))
 	case remedy.BrokenRule:
 		return v.say("It violates the expectation {1}.", d.Of)
 	case remedy.UndecidedRule:
@@ -272,18 +277,18 @@ func (v reviewView) rejection(why remedy.Rejection) string {
 // limit describes a problem that remains after all remedies, and why no remedy removes it.
 func (v reviewView) limit(l remedy.Limit) string {
 	down, _ := v.downtime(l.Minutes)
-	costs := v.capital(v.say("{1} accounts for {2} minutes of downtime a year.", v.causeNamed(l.Mode, cmp.Or(v.review.Advice.Improved, v.whole.Result)), down))
+	costs := v.capital(v.say("{1} accounts for {2} minutes of downtime a year.", v.causeNamed(l.Mode, cmp.Or(v.review.Advice.Improved, v.original.Result)), down))
 	switch l.Reason {
 	case remedy.Provider:
-		return v.say("The provider {1} limits availability: its outages cost {2} minutes a year, however many machines you add. To improve on that, you need a higher SLA, a second provider, or a fallback.", v.name(l.System), down)
+		return v.say("The provider {1} limits availability: its outages cost {2} minutes a year, however many machines you add. To improve on that, you need a higher SLA, a second provider, or a fallback.", v.quote(l.System), down)
 	case remedy.DataLoss:
 		return v.say("The expectation {1} is still violated.", l.Mode)
 	case remedy.OtherGoal:
 		return v.say("The goal {1} is missed. To get remedies for that goal, list it first under `expect`.", l.Mode)
 	case remedy.WholeSystem:
-		return paragraph(costs, v.say("This fault takes down all of {1} at once, so more machines do not help. If {1} is an external provider, it limits your availability; if its machines fail independently, make the fault target each({2}).", v.name(l.System), l.System))
+		return paragraph(costs, v.say("This fault takes down all of {1} at once, so more machines do not help. If {1} is an external provider, it limits your availability; if its machines fail independently, make the fault target each({2}).", v.quote(l.System), l.System))
 	case remedy.BadRelease:
-		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.name(l.System)))
+		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.quote(l.System)))
 	case remedy.NoneHelps:
 		return paragraph(costs, v.say("The applicable remedies were simulated and rejected."))
 	}
@@ -328,8 +333,8 @@ func (v reviewView) adviceSection() layout.Section {
 		}
 		s.Add(layout.Note(note))
 	}
-	if v.newDifferences() != nil {
-		s.Add(layout.Paragraph(v.say("With the changes, the real system may differ from the model:")), layout.List(v.newDifferences()))
+	if v.newProductDifferences() != nil {
+		s.Add(layout.Paragraph(v.say("With the changes, the real system may differ from the model:")), layout.List(v.newProductDifferences()))
 	}
 	return s
 }

@@ -13,6 +13,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file marks weaknesses in the architecture diagram. A year.Mode is a failure mode: BadMinutes is the
+// yearly downtime that it causes, Seconds its mean duration, and Failing the share of requests that fail
+// once the systems have reacted. It is Tried if it was simulated, and Sole if no other machine has the role
+// of the one that fails. AtOnce is 0 unless several machines fail together.
+
 // architectureSection draws the design, and marks what its failure modes have shown to be weak.
 func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
 	g := architecture.Of(s, nil)
@@ -95,7 +100,7 @@ func lastingShare(m year.Mode) float64 {
 		return 0
 	}
 	unmeasured := m.Failing == 0 && m.Sole && m.Seconds > 0
-	if unmeasured && secondsEach(m) >= judge.StoppingShare*m.Seconds {
+	if unmeasured && downtimeSecondsEach(m) >= judge.StoppingShare*m.Seconds {
 		return 1
 	}
 	return m.Failing
@@ -126,9 +131,9 @@ func (v yearView) stoppingSites(s *experiments.Scenario) (sites []string) {
 	return sites
 }
 
-// singleMachines describes the machines that are single points of failure, with the share of requests
+// singlePointMachines describes the machines that are single points of failure, with the share of requests
 // affected if the outage is partial.
-func (v yearView) singleMachines() (points []string) {
+func (v yearView) singlePointMachines() (points []string) {
 	var targets []string
 	shares := make(map[string]float64)
 	for _, m := range v.year.Modes {
@@ -148,15 +153,15 @@ func (v yearView) singleMachines() (points []string) {
 // singlePoints lists the single points of failure, including the given sites. If there are none, it says
 // how far that can be trusted.
 func (v yearView) singlePoints(sites []string) string {
-	points := v.singleMachines()
+	points := v.singlePointMachines()
 	for _, site := range sites {
-		points = append(points, v.say("site {1}", v.name(site)))
+		points = append(points, v.say("site {1}", v.quote(site)))
 	}
 	isUntried := func(m year.Mode) bool { return isOneFault(m) && !m.Tried }
 	switch {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not evaluated.")
-	case points == nil && v.gathered() != nil:
+	case points == nil && v.deploymentsLosingAllPods() != nil:
 		return v.podOutages()
 	case points == nil && v.year.NoAllClear != "":
 		return v.say("Calls that are missing from the scenario may hide single points of failure.")
@@ -181,28 +186,28 @@ func (v yearView) pointsSentence(points []string, join func([]string) string) st
 
 // podOutages warns that one failure can take down every pod of a deployment, or returns "".
 func (v yearView) podOutages() string {
-	if v.gathered() == nil {
+	if v.deploymentsLosingAllPods() == nil {
 		return ""
 	}
-	return v.say("Every pod of {1} can end up on one node or in one zone. If that node or zone fails, there is an outage until the pods are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.names(v.gathered())))
+	return v.say("Every pod of {1} can end up on one node or in one zone. If that node or zone fails, there is an outage until the pods are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.quoteEach(v.deploymentsLosingAllPods())))
 }
 
 // worstFinding returns the most serious weakness, for a headline that has no verdict to state. It may
 // return "".
 func (v yearView) worstFinding() string {
-	switch points := v.singleMachines(); {
+	switch points := v.singlePointMachines(); {
 	case v.year.Unmodelled():
 		return ""
-	case points == nil && v.gathered() != nil:
-		return v.say("One failure can take down every pod of {1}.", v.few(v.names(v.gathered())))
+	case points == nil && v.deploymentsLosingAllPods() != nil:
+		return v.say("One failure can take down every pod of {1}.", v.shortList(v.quoteEach(v.deploymentsLosingAllPods())))
 	default:
-		return v.pointsSentence(points, v.few)
+		return v.pointsSentence(points, v.shortList)
 	}
 }
 
-// gathered returns the deployments that cause downtime by losing all their pods at once, except those
+// deploymentsLosingAllPods returns the deployments that cause downtime by losing all their pods at once, except those
 // reported as single points of failure.
-func (v yearView) gathered() (deployments []string) {
+func (v yearView) deploymentsLosingAllPods() (deployments []string) {
 	for _, m := range v.year.Modes {
 		podLossCausesDowntime := m.Deployment != "" && m.BadMinutes.Value > 0
 		if podLossCausesDowntime && !isSinglePoint(m) {
@@ -225,7 +230,7 @@ func (v yearView) balancers(g *architecture.Graph, s *experiments.Scenario) stri
 	}
 	switch {
 	case implicit != nil:
-		return v.say("◆ is a load balancer. nines added the load balancers of {1}: by default, a service with several machines has a balancer at each of its sites, which can fail like any machine.", v.list(v.names(implicit)))
+		return v.say("◆ is a load balancer. nines added the load balancers of {1}: by default, a service with several machines has a balancer at each of its sites, which can fail like any machine.", v.list(v.quoteEach(implicit)))
 	case g.Balancers():
 		return v.say("◆ is a load balancer.")
 	}

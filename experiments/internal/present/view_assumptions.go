@@ -16,12 +16,18 @@ import (
 	"nines/sim/words"
 )
 
+// This file lists the inputs of a yearly estimate. A risk is a fault with a failure rate: either Life (time
+// to failure) or Every (time between occurrences). A flip is the value of an input at which the verdict
+// changes. BadMinutes is the yearly downtime, and Budget the error budget. Judged returns the numbers that
+// the goal applies to, which may count incomplete asynchronous work as downtime. A load is a workload,
+// either open-loop (Open) or closed-loop (Closed).
+
 // assumptionsSection lists the inputs of the estimate, and the caveats that are not shown beside the
 // verdict.
 func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 	section := layout.Section{Title: v.say("Assumptions")}
-	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.unrated(s)), v.guessesTable())
-	section.Add(layout.Heading(v.say("Workloads")), v.loads(s))
+	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.neverCrashNote(s)), v.guessesTable())
+	section.Add(layout.Heading(v.say("Workloads")), v.workloadList(s))
 	_, later := v.caveats.Split()
 	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(append(later.EachIn(v.Text), v.method()...)))
 	return section
@@ -41,7 +47,7 @@ func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
 			lasts.Text = v.meanTime(mean)
 		}
 		name := layout.Cell{Text: f.Name, Detail: f.Kind.Name + ": " + f.Target.Text}
-		t.Rows = append(t.Rows, []layout.Cell{name, v.frequency(f), lasts, v.source(f, s), v.flip(f)})
+		t.Rows = append(t.Rows, []layout.Cell{name, v.frequency(f), lasts, v.source(f, s), v.breakEvenCell(f)})
 	}
 	return t
 }
@@ -63,7 +69,7 @@ func (w wording) meanTime(nanoseconds float64) string {
 func (v yearView) frequency(f experiments.Fault) (c layout.Cell) {
 	switch {
 	case f.Follows != "":
-		c.Text = v.say("after {1}", v.name(f.Follows))
+		c.Text = v.say("after {1}", v.quote(f.Follows))
 		if f.Chance != nil {
 			c.Detail = v.say("in {1} of the cases", exactPercent(*f.Chance))
 		}
@@ -95,25 +101,25 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 	return layout.Cell{Text: v.say("given in the scenario")}
 }
 
-// knowsFlips reports whether break-even rates are meaningful: there is a goal, and a finished estimate
+// knowsBreakEvenRates reports whether break-even rates are meaningful: there is a goal, and a finished estimate
 // that is not far below its upper bound (see mostlyUnobserved).
-func (v yearView) knowsFlips() bool {
+func (v yearView) knowsBreakEvenRates() bool {
 	return v.year.Goal > 0 && !v.year.Interrupted && !mostlyUnobserved(v.year.Result)
 }
 
-// flip returns the break-even cell of a fault: the failure rate, or share of correlated failures, at which
+// breakEvenCell returns the break-even cell of a fault: the failure rate, or share of correlated failures, at which
 // downtime would equal the error budget.
-func (v yearView) flip(f experiments.Fault) (c layout.Cell) {
+func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 	var details []string
 	for _, flip := range v.year.Flips {
 		switch {
-		case flip.Fault != f.Name || !v.knowsFlips():
+		case flip.Fault != f.Name || !v.knowsBreakEvenRates():
 		case flip.Input == "together":
 			details = append(details, v.say("{1} of failures also hitting a second target", roughPercent(flip.At)))
 		default:
 			factor := flip.At / flip.Now
 			c.Text = v.say("every {1}", v.meanTime(meanGapAtRate(f, factor)))
-			details = append(details, v.say("{1} times as often", rough(factor, 1)))
+			details = append(details, v.say("{1} times as often", roughFactor(factor)))
 		}
 	}
 	c.Detail = v.list(details)
@@ -139,7 +145,7 @@ func (v yearView) ratesNote() string {
 	switch y := v.year; {
 	case y.Goal == 0:
 		flips = v.say("With --goal, this table also shows the failure rate at which the verdict would change.")
-	case !v.knowsFlips():
+	case !v.knowsBreakEvenRates():
 		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
 	case len(y.Flips) > 0:
 		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. An empty cell means that no such rate was found.")
@@ -151,34 +157,34 @@ func (v yearView) ratesNote() string {
 	return paragraph(v.say("The times are averages (MTBF and MTTR)."), flips)
 }
 
-// commonFlip says by what common factor all assumed failure rates must change to change the verdict. It
+// assumedBreakEven says by what common factor all assumed failure rates must change to change the verdict. It
 // returns "" if no rate is assumed or no factor is known.
-func (v yearView) commonFlip() string {
+func (v yearView) assumedBreakEven() string {
 	switch factor := v.year.AssumedFactor; {
-	case len(v.year.Assumed) == 0 || !v.knowsFlips():
+	case len(v.year.Assumed) == 0 || !v.knowsBreakEvenRates():
 	case factor > 1:
-		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", rough(factor, 1))
+		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))
 	case factor > 0:
-		return v.say("The downtime would fit the error budget if all assumed failures occurred {1} times as often.", rough(factor, 1))
+		return v.say("The downtime would fit the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))
 	case v.year.Missed:
 		return v.say("Lower assumed rates would not meet the goal either.")
 	}
 	return ""
 }
 
-// unrated names the machines and sites without a crash rate, except those that a caveat already names.
-func (v yearView) unrated(s *experiments.Scenario) string {
+// neverCrashNote names the machines and sites without a crash rate, except those that a caveat already names.
+func (v yearView) neverCrashNote(s *experiments.Scenario) string {
 	gaps, said := rates.Missing(s), v.caveats.Only(caveat.NoFailureRate).Parts()
 	var parts []string
 	for _, selector := range gaps.Machines {
 		if selector == allMachines {
 			parts = append(parts, v.say("single machines"))
 		} else if !slices.Contains(said, selector) {
-			parts = append(parts, v.name(selector))
+			parts = append(parts, v.quote(selector))
 		}
 	}
 	for _, site := range gaps.Sites {
-		parts = append(parts, v.say("site {1}", v.name(site)))
+		parts = append(parts, v.say("site {1}", v.quote(site)))
 	}
 	if parts == nil {
 		return ""
@@ -231,14 +237,14 @@ func (v yearView) rateOf(l experiments.Load) string {
 	return v.say("a script")
 }
 
-// loads describes each open-loop workload and when its requests count as failed. Other workloads do not
+// workloadList describes each open-loop workload and when its requests count as failed. Other workloads do not
 // enter the estimate, and a caveat names them.
-func (v yearView) loads(s *experiments.Scenario) (all layout.List) {
+func (v yearView) workloadList(s *experiments.Scenario) (all layout.List) {
 	for _, l := range s.Loads {
 		if l.Open == nil {
 			continue
 		}
-		sentences := []string{v.say("Workload {1} sends {2} to {3}. A request fails unless it succeeds within {4}.", v.name(l.Name), v.rateOf(l), v.name(l.Calls), sim.FormatDuration(l.Deadline))}
+		sentences := []string{v.say("Workload {1} sends {2} to {3}. A request fails unless it succeeds within {4}.", v.quote(l.Name), v.rateOf(l), v.quote(l.Calls), sim.FormatDuration(l.Deadline))}
 		if l.FulfilWithin > 0 {
 			sentences = append(sentences, v.say("Its asynchronous work must complete within {1}.", sim.FormatDuration(l.FulfilWithin)))
 		}
@@ -256,9 +262,9 @@ func (v yearView) loads(s *experiments.Scenario) (all layout.List) {
 // method says what the numbers rest on, and what they leave out.
 func (v yearView) method() []string {
 	y := v.year
-	_, unseen := totalMinutes(y.Result)
+	_, unseen := downtimeAndAllowance(y.Result)
 	collapses := []string{v.say("An overload collapse (metastable failure) is an overload that continues after its trigger has ended.")}
-	for _, note := range provocationNotes(y.Result) {
+	for _, note := range stressTestNotes(y.Result) {
 		collapses = append(collapses, v.Text(note))
 	}
 	all := []string{

@@ -8,6 +8,11 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
+// This file words the capacity of a reviewed design, which comes from a search over the amount of load.
+// Best is the highest value that meets the goals, and Next the lowest that misses them or cannot be run. At
+// is such a value as a number. Doubt says why a result from short runs could not be confirmed for the long
+// term.
+
 // capacity says how much load the design carries, and what limits it.
 func (v reviewView) capacity() string {
 	c := v.review.Capacity
@@ -21,15 +26,15 @@ func (v reviewView) capacity() string {
 	var text string
 	switch hasCeiling := c.Next != nil && c.Next.Status == find.Missed; {
 	case c.Best == nil && hasCeiling:
-		text = v.say("The capacity is below {1}; today's load is {2}.", c.value(c.Next), today)
+		text = v.say("The capacity is below {1}; today's load is {2}.", c.valueLabel(c.Next), today)
 	case c.Best == nil:
 		text = v.say("The capacity is not known.")
 	case c.Status == find.Met:
-		text = v.say("The capacity is about {1}; today's load is {2}.", c.value(c.Best), today)
+		text = v.say("The capacity is about {1}; today's load is {2}.", c.valueLabel(c.Best), today)
 	case hasCeiling:
-		text = v.say("The capacity is between {1} and {2}; today's load is {3}.", c.value(c.Best), c.value(c.Next), today)
+		text = v.say("The capacity is between {1} and {2}; today's load is {3}.", c.valueLabel(c.Best), c.valueLabel(c.Next), today)
 	default:
-		text = v.say("The capacity is at least {1}; today's load is {2}.", c.value(c.Best), today)
+		text = v.say("The capacity is at least {1}; today's load is {2}.", c.valueLabel(c.Best), today)
 	}
 	if v.isOverloaded() {
 		text = paragraph(text, v.say("So requests fail even without any fault."))
@@ -54,7 +59,7 @@ func (v reviewView) unmeasured() string {
 	if c == nil || c.RankedCaveats.Only(caveat.GuessedCapacity) == nil {
 		return ""
 	}
-	return v.say("The real capacity is unknown until you measure {1}.", v.few(c.RankedCaveats.Only(caveat.GuessedCapacity).Parts()))
+	return v.say("The real capacity is unknown until you measure {1}.", v.shortList(c.RankedCaveats.Only(caveat.GuessedCapacity).Parts()))
 }
 
 // isOverloaded tells whether today's load is known to exceed the capacity.
@@ -83,12 +88,12 @@ func (v reviewView) bottleneck() string {
 	const saturated = 0.8 // below this utilisation, a growing backlog is the likelier limit (a heuristic)
 	backlogGrows := c.Next != nil && c.Next.BacklogIn != ""
 	if c.Bottleneck.Utilisation < saturated && backlogGrows {
-		return v.say("Bottleneck: the asynchronous work of {1}, whose backlog grows at {2}.", v.name(c.Next.BacklogIn), c.value(c.Next))
+		return v.say("Bottleneck: the asynchronous work of {1}, whose backlog grows at {2}.", v.quote(c.Next.BacklogIn), c.valueLabel(c.Next))
 	}
 	if c.Bottleneck.Utilisation < busyHigh {
-		return v.say("Nothing is near its limit at {1}; busiest: the {2}, at {3}.", c.value(c.Best), name, busy)
+		return v.say("Nothing is near its limit at {1}; busiest: the {2}, at {3}.", c.valueLabel(c.Best), name, busy)
 	}
-	return v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.value(c.Best))
+	return v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.valueLabel(c.Best))
 }
 
 // capacitySection shows the capacity, the busiest resources, and the caveats that the report does not have
@@ -100,8 +105,8 @@ func (v reviewView) capacitySection() layout.Section {
 		return s
 	}
 	notes := []string{v.say("Capacity is the highest sustained value of {1} that meets {2}, in the unchanged design and with no faults. `yield` is availability: the share of requests that succeed within the deadline.", c.Path, v.Part("codes", c.Goal)), v.Text(c.Doubt)}
-	if c.isUnexplained() {
-		notes = append(notes, v.Text(uncounted))
+	if c.hasUnmeasuredBottleneck() {
+		notes = append(notes, v.Text(unmeasuredResourceNote))
 	}
 	said := v.caveats.Strings()
 	for _, one := range c.RankedCaveats.Without(caveat.GuessedCapacity, caveat.FaultsNotInGoal) {
@@ -121,11 +126,11 @@ func (v reviewView) resourcesTable() (t layout.Table) {
 	if !severalBusy {
 		return t
 	}
-	t.Columns = []string{v.say("Resource"), v.say("Busy at {1}", c.value(c.Best))}
+	t.Columns = []string{v.say("Resource"), v.say("Busy at {1}", c.valueLabel(c.Best))}
 	for _, r := range c.Best.Busy {
 		if len(t.Rows) < rowsMax && r.Utilisation >= busyLeast {
 			busy := layout.Cell{Text: roughPercent(r.Utilisation), Bar: &layout.Bar{Value: r.Utilisation}}
-			t.Rows = append(t.Rows, []layout.Cell{{Text: v.Part("resource", resource(r))}, busy})
+			t.Rows = append(t.Rows, []layout.Cell{{Text: v.Part("resource", resourceName(r))}, busy})
 		}
 	}
 	return t

@@ -10,6 +10,12 @@ import (
 	"nines/sim/words"
 )
 
+// This file tabulates failure modes: a fault (RiskName) with the machines that it hits. A failure mode is a
+// Meeting if its faults overlap, and Tried if it was simulated. BadMinutes is the yearly downtime. Losses
+// counts incidents of data loss a year. Doubt is the largest uncertainty behind an undecided goal.
+// Years.Bad is the 95th percentile of yearly downtime, and Years.Meeting the share of years within the
+// error budget.
+
 // modesOnPage is how many failure modes the report lists individually. Modes that stand out are listed
 // even beyond it.
 const modesOnPage = 10
@@ -40,7 +46,7 @@ func (v yearView) modesTable(named int) layout.Table {
 		if m.PerYear > 0 {
 			times.Text = roughPlain(m.PerYear)
 		}
-		down := v.downtimeCell(withoutTinySavings(m.BadMinutes, v.year.Result), most)
+		down := v.downtimeCell(clampSmallNegative(m.BadMinutes, v.year.Result), most)
 		if !m.Tried {
 			down = layout.Cell{Text: v.say("not simulated"), Detail: v.say("at most {1}", rough(m.BadMinutes.High))}
 		}
@@ -58,12 +64,12 @@ func (v yearView) modeRows(named int) (rows []year.Mode) {
 	for i, m := range r.Modes {
 		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
 		standsOut := isDoubt || m.Losses > majorShare*r.Losses || math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
-		isCleanBaseline := isCalm(m) && m.BadMinutes.High == 0 && m.Losses == 0
+		isCleanBaseline := isFaultFree(m) && m.BadMinutes.High == 0 && m.Losses == 0
 		switch {
 		case standsOut:
 			rows = append(rows, m)
 		case isCleanBaseline: // needs no row
-		case len(rows) < named && !isMinorMeeting(m.Risk, r):
+		case len(rows) < named && !isMinorOverlap(m.Risk, r):
 			rows = append(rows, m)
 		case m.Tried:
 			tried = append(tried, m)
@@ -85,7 +91,7 @@ func (v yearView) sumOf(some []year.Mode) year.Mode {
 	if len(some) == 1 {
 		return some[0]
 	}
-	sum := folded(some, v.year.Result)
+	sum := sumOfModes(some, v.year.Result)
 	sum.Name = v.say("{1} kinds of overlapping faults", words.Grouped(len(some)))
 	if slices.ContainsFunc(some, func(m year.Mode) bool { return !m.Meeting }) {
 		sum.Name = v.say("{1} other failure modes", words.Grouped(len(some)))
@@ -97,8 +103,8 @@ func (v yearView) sumOf(some []year.Mode) year.Mode {
 	return sum
 }
 
-// allModes returns the data loss of the whole year in the form of a Mode, so that dataLoss can format it.
-func (v yearView) allModes() year.Mode {
+// totalDataLoss returns the data loss of the whole year in the form of a Mode, so that dataLoss can format it.
+func (v yearView) totalDataLoss() year.Mode {
 	return year.Mode{Risk: year.Risk{Losses: v.year.Losses}, Tried: true, LostIn: losingStores(v.year.Modes)}
 }
 
@@ -134,15 +140,15 @@ func (v yearView) effect(m year.Mode) (c layout.Cell) {
 	case m.BadMinutes.Value <= 0 && m.Meeting:
 	case m.BadMinutes.Value <= 0:
 		c.Text = v.say("no failed request seen")
-	case !harmsThroughout(m):
-		c.Text = v.say("{1} of downtime", roughTime(secondsEach(m)))
+	case !failsUntilRepair(m):
+		c.Text = v.say("{1} of downtime", roughTime(downtimeSecondsEach(m)))
 	case m.Failing >= nearlyAll:
 		c.Text = v.say("all requests fail for {1}", roughTime(m.Seconds))
 	default:
 		c.Text = v.say("{1} of the requests fail for {2}", roughPercent(m.Failing), roughTime(m.Seconds))
 	}
 	if m.Collapses != "" {
-		c.Detail = v.say("risks overload collapse if {1} pauses", v.name(m.Collapses))
+		c.Detail = v.say("risks overload collapse if {1} pauses", v.quote(m.Collapses))
 	}
 	return c
 }
@@ -154,10 +160,10 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 	case m.Losses > 0:
 		c.Text, c.Tone = v.say("{1} a year", roughPlain(m.Losses)), layout.Bad
 		if m.LostIn != nil {
-			c.Detail = v.say("incidents in {1}", v.list(v.names(m.LostIn)))
+			c.Detail = v.say("incidents in {1}", v.list(v.quoteEach(m.LostIn)))
 		}
 	case m.LostIn != nil: // overlapping faults, whose rate counts only what the overlap adds
-		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(v.names(m.LostIn))), Tone: layout.Bad}
+		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(v.quoteEach(m.LostIn))), Tone: layout.Bad}
 	case v.year.LossInterval == nil:
 	case !m.Tried:
 		c.Text = v.say("not simulated")
@@ -170,7 +176,7 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 // singleYears describes how downtime varies from year to year. It returns "" if the estimate is
 // unreliable.
 func (v yearView) singleYears() string {
-	y, limits := v.year, budgetLeft(v.year.Result, 0)
+	y, limits := v.year, budgetLimits(v.year.Result)
 	unreliable := y.Unknown.What != "" || y.Interrupted
 	if unreliable || y.Years.Bad <= 0 {
 		return ""
@@ -190,7 +196,7 @@ func (v yearView) rulesTable() layout.Table {
 		evidence := layout.Cell{Detail: v.Text(r.Why)}
 		switch {
 		case r.Share != nil:
-			evidence.Text = availability(*r.Share, limitOrNone(r.Limit)...)
+			evidence.Text = formatAvailability(*r.Share, limitOrNone(r.Limit)...)
 		case r.Mean != nil:
 			evidence.Text = v.say("the average over the year")
 		default:

@@ -13,6 +13,15 @@ import (
 	"nines/experiments/year"
 )
 
+// This file words the verdict on a yearly estimate. BadMinutes is the yearly downtime, and Budget the error
+// budget. Omitted is the allowance for failures too rare to appear in the trials. Losses counts incidents
+// of data loss a year. Rules are the expectations other than the availability goal. Doubt is the largest
+// uncertainty behind an undecided goal. NoAllClear is set if the scenario may lack calls between services,
+// which rules out "met".
+//
+// yearView.year has the numbers that the goal applies to. yearView.original has both those for responses
+// and those that include asynchronous work (Fulfilled).
+
 // verdictSection returns the top of the report: the verdict, the key numbers and the largest causes, with
 // any further entries from the caller.
 func (v yearView) verdictSection(s *experiments.Scenario, further ...layout.Term) layout.Section {
@@ -20,16 +29,16 @@ func (v yearView) verdictSection(s *experiments.Scenario, further ...layout.Term
 	if v.year.Variant != "" {
 		verdict.Subject = v.say("Variant {1}", v.year.Variant)
 	}
-	terms := layout.Terms{{Label: v.say("Largest causes"), Text: v.causes(s)}, {Label: v.say("Why undecided"), Text: v.doubt()}}
+	terms := layout.Terms{{Label: v.say("Largest causes"), Text: v.causes(s)}, {Label: v.say("Why undecided"), Text: v.whyUndecided()}}
 	terms = append(terms, further...)
-	terms = append(terms, layout.Term{Label: v.say("Assumed rates"), Text: v.commonFlip()})
+	terms = append(terms, layout.Term{Label: v.say("Assumed rates"), Text: v.assumedBreakEven()})
 	return layout.Section{Blocks: []layout.Block{verdict, terms}}
 }
 
 // tone returns the colour of the verdict, or "" if there is no goal and no expectation is missed or
 // undecided.
 func (v yearView) tone() layout.Tone {
-	missed, undecided := v.whole.Verdict()
+	missed, undecided := v.original.Verdict()
 	noVerdict := v.year.Goal == 0 && !missed && !undecided
 	if noVerdict {
 		return ""
@@ -42,12 +51,12 @@ func (v yearView) tone() layout.Tone {
 func (v yearView) headline() string {
 	y, goal := v.year, exactPercent(v.year.Goal)
 	var text string
-	leadsWithFinding := y.Goal == 0 && v.singleMachines() != nil && !y.Unmodelled()
+	leadsWithFinding := y.Goal == 0 && v.singlePointMachines() != nil && !y.Unmodelled()
 	switch {
-	case y.withheld() != "" && leadsWithFinding: // the leading caveats name the missing calls
+	case y.missingCallsSentence() != "" && leadsWithFinding: // the leading caveats name the missing calls
 		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing from the scenario."))
-	case y.withheld() != "":
-		return paragraph(v.Text(y.withheld()), v.worstFinding())
+	case y.missingCallsSentence() != "":
+		return paragraph(v.Text(y.missingCallsSentence()), v.worstFinding())
 	case y.Goal == 0:
 		text = paragraph(v.worstFinding(), v.say("No availability goal was set."))
 	case y.Missed:
@@ -77,23 +86,23 @@ func (v yearView) qualification() string {
 		sentences = append(sentences, v.say("Interrupted: the verdict is final, but the rest is incomplete."))
 	}
 	if len(v.year.Loads) > 0 {
-		sentences = append(sentences, v.say("Only the requests of {1} count.", v.list(v.names(v.year.Loads))))
+		sentences = append(sentences, v.say("Only the requests of {1} count.", v.list(v.quoteEach(v.year.Loads))))
 	}
 	if deciding := decidingGuesses(v.year); deciding != nil {
 		sentences = append(sentences, v.say("The verdict depends on the guessed value of {1}.", v.list(deciding)))
 	}
-	if v.whole.differs() && v.whole.YieldOnly {
-		fulfilled, _ := v.availability(v.whole.Fulfilled)
+	if v.original.asyncWorkAddsDowntime() && v.original.YieldOnly {
+		fulfilled, _ := v.availability(v.original.Fulfilled)
 		sentences = append(sentences, v.say("The goal counts only responses; including asynchronous work, {1} of the requests complete.", fulfilled))
-	} else if v.whole.differs() {
-		answered, _ := v.availability(v.whole.Result)
+	} else if v.original.asyncWorkAddsDowntime() {
+		answered, _ := v.availability(v.original.Result)
 		sentences = append(sentences, v.say("Late or lost asynchronous work counts as downtime; {1} of the requests get a successful response within the deadline.", answered))
 	}
 	leading, _ := v.caveats.Split()
 	said := leading.Only(caveat.NoFailureRate).Parts()
 	unsaid := slices.DeleteFunc(slices.Clone(v.neverCrash), func(part string) bool { return slices.Contains(said, part) })
 	if len(unsaid) > 0 && !v.year.Missed {
-		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.names(unsaid))))
+		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.quoteEach(unsaid))))
 	}
 	return paragraph(append(sentences, leading.In(v.Text))...)
 }
@@ -141,7 +150,7 @@ func (v yearView) numbers() []layout.Number {
 		all = append(all, layout.Number{Label: v.say("Error budget"), Value: v.say("{1} min", v.errorBudget()), Detail: allowed})
 	}
 	if y.Losses > 0 || y.LossInterval != nil {
-		loss := v.dataLoss(v.allModes())
+		loss := v.dataLoss(v.totalDataLoss())
 		if loss.Tone != layout.Bad {
 			loss.Detail = v.say("which does not rule it out")
 		}
@@ -194,9 +203,9 @@ func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
 	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each
 	switch {
 	case rates.IsPlace(s, f.Target.Text):
-		return v.say("outages of site {1}", v.name(f.Target.Text))
+		return v.say("outages of site {1}", v.quote(f.Target.Text))
 	case hitsWholeSystem:
-		return v.say("outages of {1}", v.name(m.System))
+		return v.say("outages of {1}", v.quote(m.System))
 	case m.System != "":
 		return v.say("crashes of {1}", v.target(m))
 	}
@@ -209,12 +218,12 @@ func isOneFault(m year.Mode) bool {
 	return m.PerYear > 0 && !m.Meeting && !m.Cause.Twice && m.Cause.With == ""
 }
 
-// doubt says what keeps the goal undecided, and what would decide it.
-func (v yearView) doubt() string {
-	if v.whole.adviceIsSaid() {
+// whyUndecided says what keeps the goal undecided, and what would decide it.
+func (v yearView) whyUndecided() string {
+	if v.original.adviceRepeatsMissingCalls() {
 		return ""
 	}
-	r, advice := v.whole.doubted(), v.Text(v.year.Advice)
+	r, advice := v.original.undecidedResult(), v.Text(v.year.Advice)
 	leading, _ := v.caveats.Split()
 	if v.year.Interrupted || slices.Contains(leading.Sentences(), v.year.Advice) {
 		advice = ""
@@ -254,7 +263,7 @@ func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 
 // outcome returns a table cell that says met, missed or undecided.
 func (w wording) outcome(met, missed bool) layout.Cell {
-	return layout.Cell{Text: w.Part("verdict", goalWord(1, met, missed)), Tone: toneOf(met, missed)}
+	return layout.Cell{Text: w.Part("verdict", verdictWord(met, missed)), Tone: toneOf(met, missed)}
 }
 
 // verdictCell combines the verdicts on the goal and on the other expectations. It is empty if there is no
@@ -283,7 +292,7 @@ func (w wording) comparison(all []yearView) layout.Table {
 	for i, v := range all {
 		share, _ := w.availability(v.year.Result)
 		name := layout.Cell{Text: v.year.Variant, Link: variantID(i)}
-		t.Rows = append(t.Rows, []layout.Cell{name, v.verdictCell(), {Text: share}, v.downtimeCell(v.year.BadMinutes, most), v.dataLoss(v.allModes())})
+		t.Rows = append(t.Rows, []layout.Cell{name, v.verdictCell(), {Text: share}, v.downtimeCell(v.year.BadMinutes, most), v.dataLoss(v.totalDataLoss())})
 	}
 	return t
 }

@@ -9,6 +9,11 @@ import (
 	"nines/experiments/year"
 )
 
+// This file collects the caveats of yearly estimates. caveat.Across merges the lists of several variants,
+// and notes in Where which ones each caveat concerns. Given demotes the caveats that only confirm the
+// verdict. BadMinutes is the yearly downtime, and Budget the error budget. Losses counts incidents of data
+// loss a year. Unknown.What names something that matters but was not simulated.
+
 // Qualify ranks the caveats of the file and of all variants.
 func (y *AllYears) Qualify(file *experiments.File) {
 	y.RankedCaveats = ranked(WithoutWindow(file), yearCaveats(y.All()), caveat.Of(caveat.AxesLeftOut, y.AxesLeftOut))
@@ -23,9 +28,9 @@ func (c *Curves) Qualify(file *experiments.File) {
 		if p.Result == nil {
 			continue
 		}
-		names, lists = append(names, c.called(p)), append(lists, p.caveats())
+		names, lists = append(names, c.shortName(p)), append(lists, p.caveats())
 		if p.Losses > 0 {
-			losing, mostLosses = append(losing, c.called(p)), max(mostLosses, p.Losses)
+			losing, mostLosses = append(losing, c.shortName(p)), max(mostLosses, p.Losses)
 		}
 	}
 	all := caveat.Across(names, lists)
@@ -45,7 +50,7 @@ func (c *Curves) Qualify(file *experiments.File) {
 // byVariant shortens a list of configuration names: if all configurations of a variant are listed, the
 // variant's name replaces them.
 func (c *Curves) byVariant(points []string) (names []string) {
-	isListed := func(p YearPoint) bool { return slices.Contains(points, c.called(p)) }
+	isListed := func(p YearPoint) bool { return slices.Contains(points, c.shortName(p)) }
 	for _, ofVariant := range groupedBy(c.Points, func(p YearPoint) string { return p.Variant }) {
 		listed := slices.DeleteFunc(slices.Clone(ofVariant), func(p YearPoint) bool { return !isListed(p) })
 		if variant := ofVariant[0].Variant; variant != "" && len(listed) == len(ofVariant) {
@@ -53,7 +58,7 @@ func (c *Curves) byVariant(points []string) (names []string) {
 			continue
 		}
 		for _, p := range listed {
-			names = append(names, c.called(p))
+			names = append(names, c.shortName(p))
 		}
 	}
 	return names

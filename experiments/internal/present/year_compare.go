@@ -17,6 +17,11 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file compares two results of sweep --year. A point is one configuration of the sweep. Its terms are
+// its variant and a "path=value" for each axis. BadMinutes is the yearly downtime; that of Fulfilled also
+// counts incomplete asynchronous work. Omitted is the allowance for failures too rare to appear in the
+// trials.
+
 // YearSide is one side of a comparison of years.
 type YearSide struct {
 	Name     string      `json:"name"`
@@ -133,7 +138,7 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants, or two configurations, name one of each, as in DIR:VARIANT", a.Name, b.Name)
 	}
 	if alone := len(c.OnlyA) + len(c.OnlyB); alone > 0 {
-		c.Notes = append(c.Notes, "Only one side has "+words.Some(words.Quoted(slices.Concat(c.OnlyA, c.OnlyB)), 2)+".")
+		c.Notes = append(c.Notes, "Only one side has "+words.Some(words.Quoted(slices.Concat(c.OnlyA, c.OnlyB)), namesInAside)+".")
 	}
 	return c, nil
 }
@@ -145,7 +150,7 @@ func (c *YearComparison) pair(key string, a, b YearPoint) {
 		c.Notes = words.Once(c.Notes, "No estimate: "+cmp.Or(a.Refused, b.Refused)+".")
 	} else {
 		p.Measures = append(p.Measures, differenceOf("badMinutes", a.Result, b.Result))
-		if a.differs() || b.differs() {
+		if a.asyncWorkAddsDowntime() || b.asyncWorkAddsDowntime() {
 			p.Measures = append(p.Measures, differenceOf("unfulfilledMinutes", cmp.Or(a.Fulfilled, a.Result), cmp.Or(b.Fulfilled, b.Result)))
 		}
 	}
@@ -159,7 +164,7 @@ func (c *YearComparison) pair(key string, a, b YearPoint) {
 
 // Tell prints the comparison.
 func (c *YearComparison) Tell(p *Page) {
-	rows, unit, notes := []table.Row{{"minutes a year", "A", "B", "B - A"}}, badMinutes, c.Notes
+	rows, unit, notes := []table.Row{{"minutes a year", "A", "B", "B - A"}}, downtimeUnit, c.Notes
 	var fewer, more int
 	for _, pair := range c.Points {
 		name := strings.ReplaceAll(pair.key, "faults.", "")
@@ -170,7 +175,7 @@ func (c *YearComparison) Tell(p *Page) {
 		for i, d := range pair.Measures {
 			last = d
 			if i > 0 {
-				name, unit = "unfulfilled", unfulfilledMinutes
+				name, unit = "unfulfilled", unfulfilledUnit
 			}
 			rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()})
 			if d.Reversible {
@@ -185,7 +190,8 @@ func (c *YearComparison) Tell(p *Page) {
 	}
 	p.Heading(p.Wrap(firstParagraph(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
 	p.Line("")
-	p.fitted(rows, 2, 1)
+	const columnA, columnB = 1, 2 // dropped if the terminal is too narrow
+	p.fitTable(rows, columnB, columnA)
 	p.notes(append(notes, "~: not significant. The range of B - A combines the opposite ends of both 95% confidence intervals."))
 	p.notes(laterCaveats(c.RankedCaveats))
 }

@@ -13,13 +13,18 @@ import (
 	"nines/sim/words"
 )
 
+// This file draws the result of nines year. BadMinutes is the yearly downtime. Omitted is the allowance for
+// failures too rare to appear in the trials. OmittedIsCalm says that most of it is for fault-free
+// operation. Judged returns the numbers that the goal applies to, which may count incomplete asynchronous
+// work as downtime. judgedYears selects those for each variant.
+
 // Figure draws the downtime of each variant against the error budget. For the best variant it adds the
 // failure modes, and the downtime at both ends of each input given as a range.
 func (y *AllYears) Figure() figures.Drawn {
 	all, unit := judgedYears(y.All())
 	best, file := bestYear(all), experiments.File{Name: y.Scenario}
 	meaning := "Downtime is weighted by the share of requests that fail."
-	if unit != badMinutes {
+	if unit != downtimeUnit {
 		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
 	}
 	// Scripts may match the names of the total and the bound in risks.csv, so only the drawing rewords them.
@@ -30,8 +35,8 @@ func (y *AllYears) Figure() figures.Drawn {
 	} else if best.OmittedIsCalm {
 		unseen = "rare failures never seen"
 	}
-	leading, further := culpritSentences(y.All()), doubtSentences(y.All())
-	if best.doubted() != nil && len(further) > 0 { // an undecided answer begins with its largest uncertainty
+	leading, further := topCauseSentences(y.All()), uncertaintySentences(y.All())
+	if best.undecidedResult() != nil && len(further) > 0 { // an undecided answer begins with its largest uncertainty
 		leading, further = further[:1], slices.Concat(further[1:], leading)
 	}
 	title := strings.Join(append(yearOpening(y.All()), leading...), " ")
@@ -45,7 +50,7 @@ func (y *AllYears) Figure() figures.Drawn {
 			Seed:   uint64(y.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", y.Hash),
 		},
 	}
-	f.Title, f.Caption = carryingFirst(y.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Caption = addTopCaveat(y.RankedCaveats, f.Title, f.Caption)
 	row := func(name string, e year.Estimate) plots.Row {
 		return plots.Row{Name: name, Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}}
 	}

@@ -27,7 +27,7 @@ type OneYear struct {
 
 	Interrupted bool `json:"interrupted,omitempty"`
 
-	answers *year.Result // the availability, if judgedYears has replaced Result with completed work
+	responsesOnly *year.Result // the availability, if judgedYears has replaced Result with completed work
 }
 
 // AllYears is what year --json prints: the first variant, and a list of all if there are several.

@@ -11,12 +11,18 @@ import (
 	"nines/sim/words"
 )
 
-// culprit describes a failure mode by its fault and, if they are known, the machines that fail: "wear" on
+// This file describes failure modes: a fault (RiskName) with the machines that it hits. BadMinutes is the
+// yearly downtime of a mode, Seconds its mean duration, and Failing the share of requests that fail. Doubt
+// is the largest uncertainty behind an undecided goal. Judged returns the numbers that the goal applies to,
+// which may count incomplete asynchronous work as downtime. Stalled names the systems that a stress test
+// paused.
+
+// describeMode describes a failure mode by its fault and, if they are known, the machines that fail: "wear" on
 // the leader of "db".
-func culprit(m year.Mode) string {
+func describeMode(m year.Mode) string {
 	which, pods := "one machine", modes.Extent(m.Pods).Clause(m.Deployment)
 	switch {
-	case isCalm(m):
+	case isFaultFree(m):
 		return "the time without any fault"
 	case m.System == "":
 		return strconv.Quote(m.RiskName) + pods
@@ -32,20 +38,20 @@ func culprit(m year.Mode) string {
 	return fmt.Sprintf("%q on %s of %q", m.RiskName, which, m.Part()) + pods
 }
 
-// culpritAndHarm describes a failure mode with its frequency, its duration and the share of requests that
+// describeModeWithImpact describes a failure mode with its frequency, its duration and the share of requests that
 // fail. A reader should get about the mode's downtime by multiplying these. Where that does not work, as
 // for a failover that ends long before the repair, it gives the downtime per occurrence instead.
-func culpritAndHarm(m year.Mode) string {
+func describeModeWithImpact(m year.Mode) string {
 	if m.PerYear == 0 {
-		return culprit(m)
+		return describeMode(m)
 	}
-	often := fmt.Sprintf("%s: %s times a year", culprit(m), roughPlain(m.PerYear))
+	often := fmt.Sprintf("%s: %s times a year", describeMode(m), roughPlain(m.PerYear))
 	if roughValue(m.PerYear) == 1 {
-		often = culprit(m) + ": once a year"
+		often = describeMode(m) + ": once a year"
 	}
 	switch {
-	case !harmsThroughout(m):
-		return fmt.Sprintf("%s, with %s of downtime each time", often, roughTime(secondsEach(m)))
+	case !failsUntilRepair(m):
+		return fmt.Sprintf("%s, with %s of downtime each time", often, roughTime(downtimeSecondsEach(m)))
 	case m.Failing >= nearlyAll:
 		return fmt.Sprintf("%s, all requests fail for %s", often, roughTime(m.Seconds))
 	}
@@ -55,14 +61,14 @@ func culpritAndHarm(m year.Mode) string {
 // nearlyAll is the smallest share that rounds to 100%.
 const nearlyAll = 0.995
 
-// secondsEach returns the downtime of one incident of a mode that has a rate.
-func secondsEach(m year.Mode) float64 { return 60 * m.BadMinutes.Value / m.PerYear }
+// downtimeSecondsEach returns the downtime of one incident of a mode that has a rate.
+func downtimeSecondsEach(m year.Mode) float64 { return 60 * m.BadMinutes.Value / m.PerYear }
 
-// harmsThroughout reports whether requests fail for the whole duration of a failure mode, so that duration
+// failsUntilRepair reports whether requests fail for the whole duration of a failure mode, so that duration
 // times failing share is about the downtime of one occurrence.
-func harmsThroughout(m year.Mode) bool {
+func failsUntilRepair(m year.Mode) bool {
 	const mismatchMax = 0.25 // heuristic: close enough for a mental check
-	return math.Abs(float64(m.Seconds*m.Failing)-secondsEach(m)) <= mismatchMax*secondsEach(m)
+	return math.Abs(float64(m.Seconds*m.Failing)-downtimeSecondsEach(m)) <= mismatchMax*downtimeSecondsEach(m)
 }
 
 // roughPlain is like rough, but drops trailing zeros for use in a sentence: 2 instead of 2.0.
@@ -101,29 +107,29 @@ func withVariant(y OneYear, all []OneYear) string {
 	return " in variant " + strconv.Quote(y.Variant)
 }
 
-// culpritSentences returns a sentence on the best variant's top cause of downtime, or nil if too little
+// topCauseSentences returns a sentence on the best variant's top cause of downtime, or nil if too little
 // was simulated to name one.
-func culpritSentences(all []OneYear) []string {
+func topCauseSentences(all []OneYear) []string {
 	y := bestYear(all)
 	r := y.Judged()
 	hasRoom := len(all) == 1 && decidingGuesses(y) == nil // the paragraph names no variants or ranges
 	switch {
 	case mostlyUnobserved(r):
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
-		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), culpritAndHarm(r.Modes[0]))}
+		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), describeModeWithImpact(r.Modes[0]))}
 	case hasRoom && r.Risks[0].BadMinutes.Value > 0: // an old folder, without failure modes
 		return []string{fmt.Sprintf("The top cause of downtime is %q.", r.Risks[0].Name)}
 	}
 	return nil
 }
 
-// doubted returns the result whose uncertainty keeps the goal undecided, or nil. A goal on completed work
+// undecidedResult returns the result whose uncertainty keeps the goal undecided, or nil. A goal on completed work
 // also needs the availability to be met, so either result can be the one.
-func (y OneYear) doubted() *year.Result {
+func (y OneYear) undecidedResult() *year.Result {
 	if y.Met || y.Missed {
 		return nil
 	}
-	for _, r := range []*year.Result{y.Judged(), y.Result, y.answers} {
+	for _, r := range []*year.Result{y.Judged(), y.Result, y.responsesOnly} {
 		if r != nil && r.Doubt != nil {
 			return r
 		}
@@ -131,21 +137,21 @@ func (y OneYear) doubted() *year.Result {
 	return nil
 }
 
-// doubtSentences names the largest uncertainty of the best undecided variant, and how to reduce it. It
+// uncertaintySentences names the largest uncertainty of the best undecided variant, and how to reduce it. It
 // returns nil if no variant is undecided for that reason.
-func doubtSentences(all []OneYear) []string {
-	open := slices.DeleteFunc(slices.Clone(all), func(y OneYear) bool { return y.doubted() == nil })
+func uncertaintySentences(all []OneYear) []string {
+	open := slices.DeleteFunc(slices.Clone(all), func(y OneYear) bool { return y.undecidedResult() == nil })
 	if len(open) == 0 {
 		return nil
 	}
 	y := bestYear(open)
-	r, moves := y.doubted(), "add"
+	r, moves := y.undecidedResult(), "add"
 	if r.BadMinutes.Value > r.Budget {
 		moves = "remove"
 	}
 	m := r.Modes[r.Doubt.Mode]
 	doubt := fmt.Sprintf("The largest uncertainty%s is %s: %s, which could %s %s minutes of downtime a year.",
-		withVariant(y, all), culprit(m), whyDoubted(r.Doubt, m), moves, rough(r.Doubt.Minutes))
+		withVariant(y, all), describeMode(m), whyDoubted(r.Doubt, m), moves, rough(r.Doubt.Minutes))
 	if y.Interrupted || y.Advice == "" {
 		return []string{doubt}
 	}
@@ -169,9 +175,9 @@ func whyDoubted(d *year.Doubt, m year.Mode) string {
 	return "it has had only " + words.Grouped(m.Episodes) + words.Agree(m.Episodes, " trial", " trials")
 }
 
-// provocationNotes reports the stress tests for overload collapse: which systems were paused, the outcome,
+// stressTestNotes reports the stress tests for overload collapse: which systems were paused, the outcome,
 // and what "met" therefore assumes. Results of 1.0.0 and earlier have no failure modes and get no note.
-func provocationNotes(r *year.Result) []string {
+func stressTestNotes(r *year.Result) []string {
 	const namesMax = 3 // keeps the note short; the JSON has all
 	var systems []string
 	var tested, collapsed int
@@ -196,7 +202,7 @@ func provocationNotes(r *year.Result) []string {
 	if collapsed > 0 {
 		outcome = fmt.Sprintf("an overload collapse in %d of", collapsed)
 	}
-	note := fmt.Sprintf("Pausing %s caused %s %s tested.", some(words.Quoted(systems), namesMax), outcome, words.Count(tested, "failure mode"))
+	note := fmt.Sprintf("Pausing %s caused %s %s tested.", listUpTo(words.Quoted(systems), namesMax), outcome, words.Count(tested, "failure mode"))
 	if r.Met && collapsed < tested {
 		note += ` "Met" assumes that a design which passes this stress test never collapses spontaneously.`
 	}

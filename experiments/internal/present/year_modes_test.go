@@ -112,16 +112,16 @@ func TestAnUndecidedAnswerBeginsWithItsDoubt(t *testing.T) {
 	if got := yearAnswer([]OneYear{y}, collapse...); strings.Count(got, y.Advice) != 1 {
 		t.Errorf("got %q", got)
 	}
-	if y.Doubt.Mode = len(y.Modes); y.flaw() == "" {
+	if y.Doubt.Mode = len(y.Modes); y.inconsistency() == "" {
 		t.Error("a stored doubt may be about no mode")
 	}
 }
 
 func TestTheAnswerSaysWhatWasProvoked(t *testing.T) {
 	r := undecidedYear(triedMode("a", 2), triedMode("b", 1)).Result
-	saysInBoth(t, provocationNotes(r)[0], "No stress test")
+	saysInBoth(t, stressTestNotes(r)[0], "No stress test")
 	r.Met, r.Modes[0].Stalled = true, []string{"db", "web"}
-	saysInBoth(t, provocationNotes(r)[0], `Pausing "db" and "web" caused no overload collapse in 1 failure mode tested. "Met" assumes`)
+	saysInBoth(t, stressTestNotes(r)[0], `Pausing "db" and "web" caused no overload collapse in 1 failure mode tested. "Met" assumes`)
 	r.Modes[1].Stalled, r.Modes[1].Collapses = []string{"db"}, "db"
-	saysInBoth(t, provocationNotes(r)[0], "an overload collapse in 1 of 2 failure modes")
+	saysInBoth(t, stressTestNotes(r)[0], "an overload collapse in 1 of 2 failure modes")
 }

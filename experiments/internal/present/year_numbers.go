@@ -12,6 +12,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file formats the numbers of a yearly estimate. BadMinutes is the yearly downtime, and Budget the
+// error budget. Omitted is the allowance for failures too rare to appear in the trials. Years.Bad is the
+// 95th percentile of yearly downtime. digits.Format.Enough and digits.ForPercent return the fewest decimal
+// places, from their first argument up, that keep each value on its side of each limit.
+
 const (
 	decimalPlacesMax = 9 // results are stored with nine digits
 
@@ -46,6 +51,9 @@ func fixed(x float64, decimals int) string {
 // rounding would move x onto or across one of the limits, so that the text never contradicts a verdict.
 func rough(x float64, limits ...float64) string { return fixed(x, roughDecimals(x, limits)) }
 
+// roughFactor formats a multiplier without rounding it to 1, which would read as no change.
+func roughFactor(factor float64) string { return rough(factor, 1) }
+
 // roughDecimals returns the number of decimal places that rough uses.
 func roughDecimals(x float64, limits []float64) int {
 	return digits.Format(fixed).Enough(decimals(x), limits, x)
@@ -56,9 +64,9 @@ func roughValue(x float64, limits ...float64) float64 {
 	return digits.Format(fixed).Rounded(x, roughDecimals(x, limits))
 }
 
-// minutes formats an estimate as "value [low, high]", or as a single number if it is exact. See rough for
+// formatEstimate formats an estimate as "value [low, high]", or as a single number if it is exact. See rough for
 // limits.
-func minutes(e year.Estimate, limits ...float64) string {
+func formatEstimate(e year.Estimate, limits ...float64) string {
 	d := minutesDecimals(e, limits)
 	if e.Low == e.High {
 		return fixed(e.Value, d)
@@ -79,9 +87,9 @@ func minutesDecimals(e year.Estimate, limits []float64) int {
 	return digits.Format(fixed).Enough(d, limits, e.Value, e.Low, e.High)
 }
 
-// availability formats a percentage and its confidence interval with two significant digits of the
+// formatAvailability formats a percentage and its confidence interval with two significant digits of the
 // unavailability, as in "99.942% [99.936, 99.954]". See rough for limits.
-func availability(e year.Estimate, limits ...float64) string {
+func formatAvailability(e year.Estimate, limits ...float64) string {
 	d := digits.ForPercent(decimals(100*(1-e.Low)), limits, e.Value, e.Low, e.High)
 	return fmt.Sprintf("%s%% [%s, %s]", digits.Percent(e.Value, d), digits.Percent(e.Low, d), digits.Percent(e.High, d))
 }
@@ -94,6 +102,9 @@ func limitOrNone(limit float64) []float64 {
 	}
 	return []float64{limit}
 }
+
+// budgetLimits returns the error budget as the limits that rounded downtime must not cross (see rough).
+func budgetLimits(r *year.Result) []float64 { return budgetLeft(r, 0) }
 
 // budgetLeft returns the error budget minus spent minutes, as limits for rough, or nil without a goal. It
 // returns both the exact and the rounded value, because printedBudget may show either.
@@ -128,18 +139,18 @@ func printedBudget(budget float64, all []OneYear) string {
 	return rough(budget, budget)
 }
 
-// totalMinutes formats the yearly downtime, and the allowance for unobserved failures. A goal is met if
+// downtimeAndAllowance formats the yearly downtime, and the allowance for unobserved failures. A goal is met if
 // the upper bound plus the allowance is within the error budget, so the sum of the two printed numbers
 // must also stay on the correct side of it.
-func totalMinutes(r *year.Result) (bad, unseen string) {
-	limits := budgetLeft(r, 0)
+func downtimeAndAllowance(r *year.Result) (bad, unseen string) {
+	limits := budgetLimits(r)
 	high := func() float64 {
 		return digits.Format(fixed).Rounded(r.BadMinutes.High, minutesDecimals(r.BadMinutes, limits))
 	}
 	if left := budgetLeft(r, r.Omitted.BadMinutes); !digits.SameSide(r.BadMinutes.High, high(), left) {
 		limits = append(limits, left...)
 	}
-	return minutes(r.BadMinutes, limits...), rough(r.Omitted.BadMinutes, budgetLeft(r, high())...)
+	return formatEstimate(r.BadMinutes, limits...), rough(r.Omitted.BadMinutes, budgetLeft(r, high())...)
 }
 
 // shareOfBudget formats minutes of downtime as a percentage of the error budget, or of the total downtime
@@ -154,12 +165,13 @@ func shareOfBudget(r *year.Result, bad float64) string {
 		return strconv.FormatFloat(math.Round(x*math.Pow10(d))/math.Pow10(d)+0, 'f', d, 64) // +0 turns -0 into 0
 	})
 	share := 100 * bad / whole
-	return format(share, format.Enough(1, limits, share)) + "%"
+	const decimalsMin = 1
+	return format(share, format.Enough(decimalsMin, limits, share)) + "%"
 }
 
-// nines formats yearly minutes of downtime as a number of nines. It rounds down, with enough digits that a
+// formatNines formats yearly minutes of downtime as a number of nines. It rounds down, with enough digits that a
 // result which reaches the goal does not appear to miss it.
-func nines(r *year.Result, bad float64) string {
+func formatNines(r *year.Result, bad float64) string {
 	const (
 		unavailabilityMin = 1e-15 // keeps the nines of zero downtime finite
 		slack             = 1e-9  // keeps a floating-point error from turning 3 into 2.9
@@ -172,5 +184,6 @@ func nines(r *year.Result, bad float64) string {
 	if r.Goal > 0 {
 		limits = append(limits, count(r.Budget))
 	}
-	return down(count(bad), down.Enough(1, limits, count(bad)))
+	const decimalsMin = 1
+	return down(count(bad), down.Enough(decimalsMin, limits, count(bad)))
 }

@@ -59,10 +59,10 @@ func TestRoundingKeepsTheVerdictOfAYear(t *testing.T) {
 		r.BadMinutes, r.Omitted.BadMinutes = e, math.Abs(r.Budget-e.High)*rapid.SampledFrom([]float64{0, 0.5, 0.98, 1.02, 2}).Draw(t, "unseen")
 		r.Availability = year.Estimate{Value: 1 - e.Value/year.Minutes, Low: 1 - e.High/year.Minutes, High: 1 - e.Low/year.Minutes}
 		y, a := OneYear{Result: r}, r.Availability
-		keepsSides(t, y.shares(), numbersIn(y.shares()), goal, r.Goal, a.Value, a.Low, a.High)
+		keepsSides(t, y.availabilitySentence(), numbersIn(y.availabilitySentence()), goal, r.Goal, a.Value, a.Low, a.High)
 
 		budget := numbersIn(printedBudget(r.Budget, []OneYear{y}))[0]
-		bad, unseen := totalMinutes(r)
+		bad, unseen := downtimeAndAllowance(r)
 		printed := append(numbersIn(bad), numbersIn(bad)[2]+numbersIn(unseen)[0])
 		keepsSides(t, bad+" + "+unseen, printed, budget, r.Budget, e.Value, e.Low, e.High, e.High+r.Omitted.BadMinutes)
 
@@ -96,7 +96,7 @@ func TestRoundingKeepsTheVerdictOfAMeasure(t *testing.T) {
 		x := experiments.Expectation{Expression: experiments.Expression{Measure: &experiments.Measure{Unit: b.unit}}, Relation: "<", Value: b.limit}
 		i := stats.Interval{Value: e.Value, Low: e.Low, High: e.High, N: 20}
 		value, low, high := report.Told(run.Metric{Expression: x.Expression, Interval: i, Runs: i.N, Limits: []float64{b.limit}})
-		for _, text := range []string{reached(find.Goal{Expectation: x}, find.Estimate{Interval: i}), value + " " + low + " " + high} {
+		for _, text := range []string{estimateCell(find.Goal{Expectation: x}, find.Estimate{Interval: i}), value + " " + low + " " + high} {
 			printed := numbersIn(text)
 			switch len(printed) {
 			case 1: // it stands for the whole interval

@@ -11,6 +11,9 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
+// This file presents single points (configurations) of sweep --year. A point is refused if it could not be
+// estimated.
+
 // CurvesDocument is the JSON of Curves. Each point repeats what it came from, so that it can
 // be read like the document of nines year.
 type CurvesDocument struct {
@@ -75,8 +78,8 @@ func (p *Page) PointsSoFar(c *Curves) {
 	p.Line("")
 	rows := []table.Row{{"", c.unit() + " a year", "goal"}}
 	for _, y := range c.Points {
-		rows = append(rows, table.Row{y.fullName(), minutes(y.bad(), limitOrNone(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
+		rows = append(rows, table.Row{y.fullName(), formatEstimate(y.downtime(), limitOrNone(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
 	}
-	p.fitted(rows)
+	p.fitTable(rows)
 	p.notes(laterCaveats(c.RankedCaveats))
 }

@@ -9,11 +9,16 @@ import (
 	"nines/experiments/year"
 )
 
+// This file chooses the rows of the table of failure modes. A risk is a fault with a failure rate, and its
+// modes divide it by the machines that fail. A failure mode is a Meeting if its faults overlap, and Tried
+// if it was simulated. BadMinutes is the yearly downtime. Doubt is the largest uncertainty behind an
+// undecided goal.
+
 // These heuristics decide which failure modes get their own row.
 const (
-	namedUsually = 4    // rows with which the output usually fits 24 lines
-	majorShare   = 0.1  // of the total downtime; a mode above it always gets a row
-	minorShare   = 0.01 // of the total downtime; an overlap of faults below it is negligible
+	usualModeRows = 4    // rows with which the output usually fits 24 lines
+	majorShare    = 0.1  // of the total downtime; a mode above it always gets a row
+	minorShare    = 0.01 // of the total downtime; an overlap of faults below it is negligible
 )
 
 // yearRow is a row of the table, the figure and the designer: a mode, or the sum of several.
@@ -32,7 +37,7 @@ func yearRows(r *year.Result) (rows []yearRow) {
 	for _, tried := range []bool{true, false} {
 		var others []year.Mode
 		for i, m := range r.Modes {
-			isFaultFreeAndUp := isCalm(m) && m.BadMinutes.High == 0
+			isFaultFreeAndUp := isFaultFree(m) && m.BadMinutes.High == 0
 			switch {
 			case m.Tried != tried || isFaultFreeAndUp:
 			case slices.Contains(named, i):
@@ -42,31 +47,31 @@ func yearRows(r *year.Result) (rows []yearRow) {
 			}
 		}
 		if others != nil {
-			rows = append(rows, yearRow{Mode: folded(others, r)})
+			rows = append(rows, yearRow{Mode: sumOfModes(others, r)})
 		}
 	}
 	for i := range rows {
-		rows[i].BadMinutes = withoutTinySavings(rows[i].BadMinutes, r)
+		rows[i].BadMinutes = clampSmallNegative(rows[i].BadMinutes, r)
 	}
 	return rows
 }
 
-// isCalm tells whether a mode is the time without any fault.
-func isCalm(m year.Mode) bool { return m.PerYear == 0 && !m.Meeting && m.Cause == year.Cause{} }
+// isFaultFree tells whether a mode is the time without any fault.
+func isFaultFree(m year.Mode) bool { return m.PerYear == 0 && !m.Meeting && m.Cause == year.Cause{} }
 
 // namedModes returns the indexes of the failure modes that get their own row. The top cause, all major
-// causes and the largest uncertainty always do. Others fill the table up to namedUsually rows.
+// causes and the largest uncertainty always do. Others fill the table up to usualModeRows rows.
 func namedModes(r *year.Result) (named []int) {
 	var lesser []int
 	for i, m := range r.Modes {
 		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
 		isMajor := math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
 		isTopCause := i == 0 && m.BadMinutes.Value > 0
-		mayCauseDowntime := !isCalm(m) || m.BadMinutes.High > 0
+		mayCauseDowntime := !isFaultFree(m) || m.BadMinutes.High > 0
 		switch {
 		case isDoubt, isMajor, isTopCause:
 			named = append(named, i)
-		case !isMinorMeeting(m.Risk, r) && mayCauseDowntime:
+		case !isMinorOverlap(m.Risk, r) && mayCauseDowntime:
 			lesser = append(lesser, i)
 		}
 	}
@@ -76,23 +81,23 @@ func namedModes(r *year.Result) (named []int) {
 		return math.Abs(bad.Value)/cmp.Or(r.BadMinutes.Value, 1) + bad.High/cmp.Or(max(r.BadMinutes.High, r.Budget), 1)
 	}
 	slices.SortStableFunc(lesser, func(a, b int) int { return cmp.Compare(weight(b), weight(a)) })
-	room := max(0, namedUsually-len(named))
+	room := max(0, usualModeRows-len(named))
 	if len(lesser) > room+1 { // there will be a row of others anyway
 		lesser = slices.DeleteFunc(lesser, func(i int) bool { return weight(i) < majorShare })
 	}
 	return append(named, lesser[:min(room, len(lesser))]...)
 }
 
-// isMinorMeeting reports whether a row is about overlapping faults, and both its estimate and its upper
+// isMinorOverlap reports whether a row is about overlapping faults, and both its estimate and its upper
 // bound are a small part of the total.
-func isMinorMeeting(risk year.Risk, of *year.Result) bool {
+func isMinorOverlap(risk year.Risk, of *year.Result) bool {
 	bad, all := risk.BadMinutes, of.BadMinutes
 	return risk.Meeting && math.Abs(bad.Value) <= minorShare*all.Value && bad.High <= majorShare*all.High
 }
 
-// folded sums several failure modes into one row. Either all or none of them must have had trials. Adding
+// sumOfModes sums several failure modes into one row. Either all or none of them must have had trials. Adding
 // their bounds gives a conservative confidence interval.
-func folded(some []year.Mode, of *year.Result) year.Mode {
+func sumOfModes(some []year.Mode, of *year.Result) year.Mode {
 	if len(some) == 1 {
 		return some[0]
 	}
@@ -117,9 +122,9 @@ func folded(some []year.Mode, of *year.Result) year.Mode {
 	return sum
 }
 
-// withoutTinySavings clamps negative downtime to 0. Overlapping outages have negative downtime, because
+// clampSmallNegative clamps negative downtime to 0. Overlapping outages have negative downtime, because
 // their common time was counted twice. A large negative value stays, or the rows would visibly not add up.
-func withoutTinySavings(e year.Estimate, of *year.Result) year.Estimate {
+func clampSmallNegative(e year.Estimate, of *year.Result) year.Estimate {
 	const visibleMin = 0.5 // minutes; less disappears when totals are rounded
 	if e.Value < -max(minorShare*of.BadMinutes.Value, visibleMin) {
 		return e
@@ -132,7 +137,7 @@ func storedRows(r *year.Result) (rows []yearRow) {
 	var times, small float64
 	for _, risk := range r.Risks {
 		switch {
-		case isMinorMeeting(risk, r):
+		case isMinorOverlap(risk, r):
 			times, small = times+risk.PerYear, small+risk.BadMinutes.Value
 		case risk.PerYear > 0 || risk.BadMinutes.Value > 0:
 			rows = append(rows, yearRow{Mode: year.Mode{Risk: risk, Tried: true}})
@@ -148,7 +153,7 @@ func storedRows(r *year.Result) (rows []yearRow) {
 // downtime prints the minutes of a row.
 func (row yearRow) downtime(of *year.Result) string {
 	if !row.Tried {
-		return "no trial, up to " + rough(row.BadMinutes.High, budgetLeft(of, 0)...)
+		return "no trial, up to " + rough(row.BadMinutes.High, budgetLimits(of)...)
 	}
-	return minutes(row.BadMinutes, budgetLeft(of, 0)...)
+	return formatEstimate(row.BadMinutes, budgetLimits(of)...)
 }

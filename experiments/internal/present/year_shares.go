@@ -26,8 +26,8 @@ func estimatedShares(all []OneYear) (shares []year.Share) {
 	return shares
 }
 
-// reported returns the estimate of a share, or nil.
-func (y OneYear) reported(measure string) *year.Estimate {
+// estimateOf returns the estimate of a share, or nil.
+func (y OneYear) estimateOf(measure string) *year.Estimate {
 	if i := slices.IndexFunc(y.Shares, func(s year.Share) bool { return s.Measure == measure }); i >= 0 {
 		return y.Shares[i].Estimate
 	}
@@ -77,13 +77,13 @@ func (p *Page) reportedShares(all []OneYear) {
 	for _, s := range estimatedShares(all) {
 		for _, y := range all {
 			name := s.Measure + withVariant(y, all)
-			if e := y.reported(s.Measure); e != nil {
+			if e := y.estimateOf(s.Measure); e != nil {
 				rows = append(rows, table.Row{name, shareCell(e)})
 			}
 		}
 	}
 	if len(rows) > 1 {
-		p.fitted(rows)
+		p.fitTable(rows)
 	}
 	p.notes(shareNotes(all...))
 }
@@ -111,7 +111,7 @@ func sharePanels(all []OneYear) (panels []plots.BudgetShare) {
 			if len(all) == 1 {
 				name = "the whole year"
 			}
-			if e := y.reported(s.Measure); e != nil {
+			if e := y.estimateOf(s.Measure); e != nil {
 				panel.Rows = append(panel.Rows, plots.Row{Name: name, Value: inPercent(e)})
 			}
 		}

@@ -6,6 +6,12 @@ import (
 	"nines/experiments/year"
 )
 
+// This file reads and checks stored yearly estimates. Risks divides the downtime (BadMinutes) by fault.
+// Judged returns the numbers that the goal applies to, which may count incomplete asynchronous work as
+// downtime. Rules are the expectations other than the availability goal. Flips and AssumedFactor say at
+// which failure rates the verdict changes. NoAllClear is set if the scenario may lack calls between
+// services, which rules out "met".
+
 // ReadYear reads and validates a results folder of nines year, and fills in what older formats lack.
 func ReadYear(folder Folder) (*AllYears, error) {
 	y, err := parse[AllYears](folder, YearFile, yearKeys()...)
@@ -13,7 +19,7 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		return nil, err
 	}
 	for _, one := range y.All() {
-		if why := one.flaw(); why != "" {
+		if why := one.inconsistency(); why != "" {
 			return nil, damaged(YearFile, why)
 		}
 	}
@@ -34,9 +40,9 @@ func yearKeys() []string {
 	return []string{"seed", "goal", "availability", "badMinutes", "omitted", "risks", "met", "missed", "years"}
 }
 
-// flaw describes an inconsistency in a stored result, or returns "". It keeps a damaged file from causing
+// inconsistency describes an inconsistency in a stored result, or returns "". It keeps a damaged file from causing
 // a panic or a false "met".
-func (y OneYear) flaw() string {
+func (y OneYear) inconsistency() string {
 	lacksRisks := y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0
 	switch {
 	case lacksRisks:
@@ -53,7 +59,7 @@ func (y OneYear) flaw() string {
 
 // contradictsMet reports whether anything in the result rules out the verdict "met".
 func (y OneYear) contradictsMet() bool {
-	return y.Missed || y.NoAllClear != "" || exceeds(y.Result) || exceeds(y.Judged())
+	return y.Missed || y.NoAllClear != "" || mayExceedBudget(y.Result) || mayExceedBudget(y.Judged())
 }
 
 // lacksDoubtedMode reports whether the largest uncertainty refers to a failure mode that r does not have.
@@ -61,9 +67,9 @@ func lacksDoubtedMode(r *year.Result) bool {
 	return r.Doubt != nil && (r.Doubt.Mode < 0 || r.Doubt.Mode >= len(r.Modes))
 }
 
-// exceeds reports whether the upper bound plus the allowance for unobserved failures is over the error
+// mayExceedBudget reports whether the upper bound plus the allowance for unobserved failures is over the error
 // budget, which rules out "met".
-func exceeds(r *year.Result) bool {
+func mayExceedBudget(r *year.Result) bool {
 	return r.BadMinutes.High+r.Omitted.BadMinutes > r.Budget*(1+rounding)
 }
 

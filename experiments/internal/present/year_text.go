@@ -16,6 +16,15 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
+// This file prints nines year on a terminal. BadMinutes is the yearly downtime, and Budget the error
+// budget. Omitted is the allowance for failures too rare to appear in the trials. Judged returns the
+// numbers that the goal applies to, which may count incomplete asynchronous work as downtime. judgedYears
+// selects those for each variant.
+//
+// A flip is the value of an input at which the verdict changes; the input "together" is the share of
+// failures that also hit a second target. Unknown.What names something that matters but was not simulated.
+// NoAllClear is set if the scenario may lack calls between services, which rules out "met".
+
 // Names of the row with the allowance for failures that no trial has shown. The second is used if most
 // of the allowance is for fault-free operation.
 const (
@@ -35,14 +44,15 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.Line("")
 	if len(all) > 1 {
 		rows := []table.Row{{"", "availability", columnTitle(unit), "goal"}}
-		if unit != badMinutes {
+		if unit != downtimeUnit {
 			rows[0][1] = "fulfilled"
 		}
 		for _, one := range all {
-			bad, _ := totalMinutes(one.Result)
-			rows = append(rows, table.Row{one.Variant, availability(one.Availability, limitOrNone(one.Goal)...), bad, one.verdict(one.BadMinutes, one.Met, one.Missed)})
+			bad, _ := downtimeAndAllowance(one.Result)
+			rows = append(rows, table.Row{one.Variant, formatAvailability(one.Availability, limitOrNone(one.Goal)...), bad, one.verdict(one.BadMinutes, one.Met, one.Missed)})
 		}
-		p.fitted(rows, 2)
+		const downtimeColumn = 2 // dropped if the terminal is too narrow
+		p.fitTable(rows, downtimeColumn)
 		for _, one := range all {
 			if one.Losses > 0 && one.Variant != best.Variant {
 				p.Verbatim(p.Wrap(fmt.Sprintf("Variant %q loses acknowledged data about %s times a year.", one.Variant, rough(one.Losses)), p.Style.Width))
@@ -59,10 +69,10 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 // nameColumnMin is the narrowest column in which wrapped names are still readable (a heuristic).
 const nameColumnMin = 16
 
-// fitted prints a table whose first row is the header and whose first column has names. To fit the
+// fitTable prints a table whose first row is the header and whose first column has names. To fit the
 // terminal it first wraps the names, then drops the spare columns, and finally puts the numbers below the
 // names. spare lists column indexes in descending order. fitted may modify rows.
-func (p *Page) fitted(rows []table.Row, spare ...int) {
+func (p *Page) fitTable(rows []table.Row, spare ...int) {
 	room, numbers := p.Style.Width, []table.ColumnConfig{}
 	for column := 1; column < len(rows[0]); column++ {
 		room -= widest(rows, column) + 2
@@ -84,7 +94,7 @@ func (p *Page) fitted(rows []table.Row, spare ...int) {
 		for i := range rows {
 			rows[i] = slices.Delete(rows[i], spare[0], spare[0]+1)
 		}
-		p.fitted(rows, spare[1:]...)
+		p.fitTable(rows, spare[1:]...)
 		return
 	default:
 		for i, row := range rows {
@@ -128,9 +138,14 @@ func (y OneYear) verdict(bad year.Estimate, met, missed bool) string {
 
 // goalWord names the verdict on a goal. A goal of 0 means that there is none.
 func goalWord(goal float64, met, missed bool) string {
-	switch {
-	case goal == 0:
+	if goal == 0 {
 		return "none"
+	}
+	return verdictWord(met, missed)
+}
+
+func verdictWord(met, missed bool) string {
+	switch {
 	case met:
 		return "met"
 	case missed:
@@ -142,7 +157,7 @@ func goalWord(goal float64, met, missed bool) string {
 // yearAnswer returns the first paragraph: the estimate, the verdict, the largest uncertainty, the top
 // cause and the leading caveats. Advice that is also a caveat's remedy appears only once.
 func yearAnswer(all []OneYear, caveats ...caveat.Caveat) string {
-	sentences := slices.Concat(yearOpening(all), doubtSentences(all), culpritSentences(all))
+	sentences := slices.Concat(yearOpening(all), uncertaintySentences(all), topCauseSentences(all))
 	if best := bestYear(all); best.Unmodelled() { // the reason must come before any number
 		sentences = slices.Concat(caveat.List(caveats).Only(caveat.OtherArchitecture).Sentences(), yearOpening(all))
 	}
@@ -162,13 +177,13 @@ func yearOpening(all []OneYear) []string {
 // yearFindings returns the sentences on the estimate, with or without the verdict on the goal.
 func yearFindings(all []OneYear, withVerdict bool) []string {
 	best := bestYear(all)
-	sentences := []string{ruleVerdicts(all) + best.downtimeSoFar() + best.shares() + withVariant(best, all) + "."}
-	if best.withheld() != "" {
-		sentences = slices.Insert(sentences, 0, best.withheld())
+	sentences := []string{ruleVerdicts(all) + best.downtimeSoFar() + best.availabilitySentence() + withVariant(best, all) + "."}
+	if best.missingCallsSentence() != "" {
+		sentences = slices.Insert(sentences, 0, best.missingCallsSentence())
 	}
 	if best.Goal > 0 && withVerdict {
 		of := ""
-		if best.YieldOnly && best.differs() {
+		if best.YieldOnly && best.asyncWorkAddsDowntime() {
 			of = " for responses alone"
 		}
 		sentences = append(sentences, fmt.Sprintf("The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal)))
@@ -229,10 +244,10 @@ func (p *Page) risks(y OneYear, unit string) {
 		}
 		rows = append(rows, table.Row{row.Name, times, row.downtime(r), part})
 	}
-	bad, omitted := totalMinutes(r)
+	bad, omitted := downtimeAndAllowance(r)
 	rows = append(rows, table.Row{"all", "", bad, share(r.BadMinutes.Value)})
-	if y.answers != nil {
-		rows = append(rows, table.Row{"of which failed requests", "", minutes(y.answers.BadMinutes, budgetLeft(r, 0)...), share(y.answers.BadMinutes.Value)})
+	if y.responsesOnly != nil {
+		rows = append(rows, table.Row{"of which failed requests", "", formatEstimate(y.responsesOnly.BadMinutes, budgetLimits(r)...), share(y.responsesOnly.BadMinutes.Value)})
 	}
 	unseen := table.Row{neverSeen, "", "up to " + omitted, ""}
 	if r.OmittedIsCalm {
@@ -241,7 +256,8 @@ func (p *Page) risks(y OneYear, unit string) {
 	if onlyConfirms := r.Missed && len(r.Modes) > 0; r.Goal > 0 && !onlyConfirms {
 		unseen[3] = share(r.Omitted.BadMinutes)
 	}
-	p.fitted(append(rows, unseen), 3, 1)
+	const frequencyColumn, shareColumn = 1, 3 // dropped if the terminal is too narrow
+	p.fitTable(append(rows, unseen), shareColumn, frequencyColumn)
 }
 
 func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
@@ -253,12 +269,13 @@ func (p *Page) ranges(y OneYear, unit string) {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
 				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
-				rows = append(rows, table.Row{name, minutes(*end.Judged(), budgetLeft(y.Result, 0)...), y.verdict(*end.Judged(), end.Met, end.Missed)})
+				rows = append(rows, table.Row{name, formatEstimate(*end.Judged(), budgetLimits(y.Result)...), y.verdict(*end.Judged(), end.Met, end.Missed)})
 			}
 		}
 	}
 	if len(rows) > 1 {
-		p.fitted(rows, 2)
+		const goalColumn = 2 // dropped if the terminal is too narrow
+		p.fitTable(rows, goalColumn)
 	}
 }
 
@@ -303,12 +320,12 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	} else if y.Goal > 0 {
 		note("The error budget is %s %s. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
-	if limits := budgetLeft(y.Result, 0); y.Years.Bad > 0 {
+	if limits := budgetLimits(y.Result); y.Years.Bad > 0 {
 		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))
 	}
-	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedFlip(y), sensitivityNotes(y), ruleNotes(y), provocationNotes(y.Result))
+	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedBreakEvenNotes(y), sensitivityNotes(y), ruleNotes(y), stressTestNotes(y.Result))
 	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
-	adviceInOpening := y.doubted() != nil || y.adviceIsSaid()
+	adviceInOpening := y.undecidedResult() != nil || y.adviceRepeatsMissingCalls()
 	if undecided && !adviceInOpening {
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the confidence interval, and lowers the allowance for unobserved failures."))
 	}

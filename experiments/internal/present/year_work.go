@@ -9,52 +9,61 @@ import (
 	"nines/sim/words"
 )
 
+// This file words the two results of a yearly estimate. The main one counts responses. Fulfilled also
+// requires their asynchronous work to complete, and decides the goal unless that is YieldOnly; Judged
+// returns the deciding one.
+//
+// BadMinutes is the yearly downtime. Omitted is the allowance for failures too rare to appear in the
+// trials. Rules are the expectations other than the availability goal. Episodes counts trials, each one
+// simulation of a failure mode. Unknown.What names something that matters but was not simulated. NoAllClear
+// is set if the scenario may lack calls between services, which rules out "met".
+
 // The units in which a year is reported. Both are weighted by the share of requests affected.
 const (
-	badMinutes         = "minutes of downtime"
-	unfulfilledMinutes = "minutes of unfulfilled work" // also counts asynchronous work that does not complete
+	downtimeUnit    = "minutes of downtime"
+	unfulfilledUnit = "minutes of unfulfilled work" // also counts asynchronous work that does not complete
 )
 
 // columnTitle abbreviates a unit, so that a table fits into 80 columns.
 func columnTitle(unit string) string {
-	if unit == badMinutes {
+	if unit == downtimeUnit {
 		return "downtime, min/year"
 	}
 	return "unfulfilled, min/year"
 }
 
-// differs reports whether counting asynchronous work changes the printed minutes. If not, the output
+// asyncWorkAddsDowntime reports whether counting asynchronous work changes the printed minutes. If not, the output
 // mentions only availability.
-func (y OneYear) differs() bool {
-	limits := budgetLeft(y.Result, 0)
-	return y.Fulfilled != nil && minutes(y.Fulfilled.BadMinutes, limits...) != minutes(y.BadMinutes, limits...)
+func (y OneYear) asyncWorkAddsDowntime() bool {
+	limits := budgetLimits(y.Result)
+	return y.Fulfilled != nil && formatEstimate(y.Fulfilled.BadMinutes, limits...) != formatEstimate(y.BadMinutes, limits...)
 }
 
 // judgedYears returns copies of the variants whose Result holds the numbers that decide the goal, and the
-// unit of those numbers. Where that is completed work, the availability moves to the field answers.
+// unit of those numbers. Where that is completed work, the availability moves to the field responsesOnly.
 func judgedYears(all []OneYear) ([]OneYear, string) {
-	all, unit := slices.Clone(all), badMinutes
+	all, unit := slices.Clone(all), downtimeUnit
 	for i, y := range all {
-		if y.differs() && !y.YieldOnly {
+		if y.asyncWorkAddsDowntime() && !y.YieldOnly {
 			work := *y.Fulfilled
 			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
 			all[i].Result, all[i].Years = &work, y.FulfilledYears
-			all[i].answers = y.Result
-			unit = unfulfilledMinutes
+			all[i].responsesOnly = y.Result
+			unit = unfulfilledUnit
 		}
 	}
 	return all, unit
 }
 
-// shares says how many requests succeed, and how many are fulfilled if that differs.
-func (y OneYear) shares() string {
+// availabilitySentence says how many requests succeed, and how many are fulfilled if that differs.
+func (y OneYear) availabilitySentence() string {
 	switch {
-	case y.differs():
-		return fmt.Sprintf("%s of a year's requests succeed within the deadline, and %s are fulfilled (completed, including asynchronous work)", yearShare(y.Result, "Between"), yearShare(y.Fulfilled, "between"))
+	case y.asyncWorkAddsDowntime():
+		return fmt.Sprintf("%s of a year's requests succeed within the deadline, and %s are fulfilled (completed, including asynchronous work)", availabilityOrBounds(y.Result, "Between"), availabilityOrBounds(y.Fulfilled, "between"))
 	case y.BadMinutes.High == 0 && (y.Met || y.Goal == 0):
 		return fmt.Sprintf("No request failed in %s trials", words.Grouped(y.Episodes))
 	}
-	return yearShare(y.Result, "Between") + " of a year's requests succeed"
+	return availabilityOrBounds(y.Result, "Between") + " of a year's requests succeed"
 }
 
 // mostlyUnobserved reports whether there is no verdict, and the estimate is so far below its upper bound
@@ -65,7 +74,7 @@ func mostlyUnobserved(r *year.Result) bool {
 	return open && boundRatio*r.BadMinutes.Value <= r.BadMinutes.High
 }
 
-// downtimeSoFar returns a sentence with the estimate, and a trailing space, if yearShare prints only
+// downtimeSoFar returns a sentence with the estimate, and a trailing space, if availabilityOrBounds prints only
 // bounds. Otherwise it returns "".
 func (y OneYear) downtimeSoFar() string {
 	r := y.Judged()
@@ -73,15 +82,15 @@ func (y OneYear) downtimeSoFar() string {
 	if !hasEstimate || !mostlyUnobserved(r) {
 		return ""
 	}
-	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLeft(r, 0)...))
+	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLimits(r)...))
 }
 
-// yearShare formats the availability of r. If r is mostlyUnobserved it gives only bounds, which include
+// availabilityOrBounds formats the availability of r. If r is mostlyUnobserved it gives only bounds, which include
 // the allowance for unobserved failures and follow the word between (capitalized or not).
-func yearShare(r *year.Result, between string) string {
+func availabilityOrBounds(r *year.Result, between string) string {
 	a := r.Availability
 	if !mostlyUnobserved(r) {
-		return availability(a, limitOrNone(r.Goal)...)
+		return formatAvailability(a, limitOrNone(r.Goal)...)
 	}
 	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
 	d := digits.ForPercent(decimals(100*(1-low)), limitOrNone(r.Goal), low, a.High)
@@ -101,9 +110,9 @@ func (y OneYear) Verdict() (missed, undecided bool) {
 	return missed, undecided || isWithheld
 }
 
-// withheld returns the opening sentence of a result that cannot be "met" because the scenario may lack
+// missingCallsSentence returns the opening sentence of a result that cannot be "met" because the scenario may lack
 // calls. It is empty if something is missed, since further dependencies would not change that.
-func (y OneYear) withheld() string {
+func (y OneYear) missingCallsSentence() string {
 	if missed, _ := y.Verdict(); missed {
 		return ""
 	}
@@ -118,8 +127,10 @@ func undecidedBecause(reason string) string {
 	return "Undecided: " + reason + "."
 }
 
-// adviceIsSaid tells whether the advice only repeats that calls may be missing.
-func (y OneYear) adviceIsSaid() bool { return y.NoAllClear != "" && y.doubted() == nil }
+// adviceRepeatsMissingCalls tells whether the advice only repeats that calls may be missing.
+func (y OneYear) adviceRepeatsMissingCalls() bool {
+	return y.NoAllClear != "" && y.undecidedResult() == nil
+}
 
 // ruleVerdicts returns a sentence, with a trailing space, for each expectation that is missed or
 // undecided.
@@ -131,7 +142,7 @@ func ruleVerdicts(all []OneYear) (text string) {
 			if r.Missed && checkedPerTrial {
 				text += fmt.Sprintf("The invariant %s is broken in %s of %s trials%s. ", r.Text, words.Grouped(r.Broken), words.Grouped(r.Episodes), with)
 			} else if !r.Met {
-				text += fmt.Sprintf("The expectation %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
+				text += fmt.Sprintf("The expectation %s is %s%s. ", r.Text, verdictWord(r.Met, r.Missed), with)
 			}
 		}
 	}
@@ -142,10 +153,10 @@ func ruleVerdicts(all []OneYear) (text string) {
 func ruleNotes(y OneYear) (notes []string) {
 	if times := rough(y.Losses); y.Losses > 0 {
 		if y.LossInterval != nil {
-			times = minutes(*y.LossInterval)
+			times = formatEstimate(*y.LossInterval)
 		}
 		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", times)
-		if countsLostWork := y.answers != nil && len(y.Modes) > 0; !countsLostWork {
+		if countsLostWork := y.responsesOnly != nil && len(y.Modes) > 0; !countsLostWork {
 			note += " That is not counted as downtime."
 		}
 		notes = append(notes, note)
@@ -156,9 +167,9 @@ func ruleNotes(y OneYear) (notes []string) {
 		case r.Why != "":
 			notes = append(notes, r.Text+" is undecided. "+r.Why)
 		case r.Share != nil:
-			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share, limitOrNone(r.Limit)...)))
+			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, verdictWord(r.Met, r.Missed), formatAvailability(*r.Share, limitOrNone(r.Limit)...)))
 		case r.Mean != nil:
-			notes = append(notes, fmt.Sprintf("%s is %s by its yearly mean.", r.Text, goalWord(1, r.Met, r.Missed)))
+			notes = append(notes, fmt.Sprintf("%s is %s by its yearly mean.", r.Text, verdictWord(r.Met, r.Missed)))
 		case r.Met:
 			notes, held = append(notes, fmt.Sprintf("%s held in all %s trials.", r.Text, words.Grouped(r.Episodes))), true
 		}

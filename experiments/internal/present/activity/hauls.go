@@ -9,6 +9,10 @@ import (
 	"nines/nodes"
 )
 
+// This file records hauls: bulk transfers between machines. A place is a machine, or a group of machines
+// that is drawn as one. Observation.Homes gives the host and site of each node. In a Series, Of computes
+// the samples, and Most is their expected maximum number.
+
 // Heuristic limits that keep the figure "routes" legible.
 const (
 	placesMax     = 36 // with more machines, each site is drawn as one place

@@ -11,6 +11,10 @@ import (
 	"nines/sim"
 )
 
+// This file records which machine ran which task, and when. A Backup task is a speculative attempt, and a
+// Wasted one had its result discarded. Observation.Homes gives the host and site of each node. In a Series,
+// Of computes the samples, and Most is their expected maximum number.
+
 // Heuristic limits that keep the figure "tasks" legible and its series small. A row is one machine.
 const (
 	rowsMax     = 24   // up to this many machines, each gets a row

@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// This file lays out the diagram in one column. A box is a workload or a system, and a card is its drawing.
+// A lane is a vertical track for arrows. A back call is one that closes a cycle.
+
 const (
 	narrowWidth = 356 // a 390px phone screen, less the margins of the report
 	laneWidth   = 12  // at most

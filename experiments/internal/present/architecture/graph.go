@@ -16,6 +16,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file builds the call graph of a scenario. A World is a simulation that has been set up, and an
+// Observation is the record of one run: its Episodes are the occurrences of faults, and its Askings the
+// logs of requests from each caller to each callee. A load is a workload.
+
 // Graph holds the workloads and systems of a scenario, and the calls between them.
 type Graph struct {
 	boxes []*box // by layer, and then as in the scenario

@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// This file lays out the diagram in rows (layers), with callers above their callees. A box is a workload or
+// a system, and a card is its drawing.
+
 const (
 	wideMax     = 1100 // a wider picture could not be read on a page
 	cardMax     = 220  // maximum width of a card, in pixels

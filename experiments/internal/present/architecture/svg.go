@@ -7,6 +7,10 @@ import (
 	"unicode"
 )
 
+// This file draws the parts of the diagram. A box is a workload or a system. The marks of a box are lines
+// of annotation; those of a site are the symbols of its machines and load balancers. A symbol is "hit" if a
+// fault targeted its machine.
+
 // Lengths are whole pixels, so that a picture has the same bytes everywhere.
 const (
 	padding    = 7

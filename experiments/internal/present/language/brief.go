@@ -9,6 +9,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file makes short titles for measures. A label is a template whose upper-case words, such as KIND,
+// stand for arguments. The unit Judgement is the verdict of a consistency check, and an ArgSpan is a
+// duration.
+
 // briefs is the catalog section with the translations of Measure.Title.
 const briefs = "brief"
 
