@@ -9,6 +9,10 @@ import (
 	"nines/experiments/internal/importer/callgraph"
 )
 
+// This file writes the calls of an endpoint into the scenario. A call is Together if it starts with the previous
+// call, and Detached if the caller does not wait for it. When lists the branches (code paths) that make it. A Steady
+// backoff has no jitter.
+
 // calls returns the `calls` map of an endpoint. The first call to a system is named after it. Further calls to the
 // same system get a unique name and a `to` key.
 func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
@@ -45,7 +49,7 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 			head = name
 		}
 		d.call(&k, c)
-		d.mesh(&k, e.System, c)
+		d.addMeshKeys(&k, e.System, c)
 		if hasSimpleFallback(e, c) {
 			k.setText("fallback", c.Fallbacks[0].System.Name)
 		} else if c.Fallbacks != nil {
@@ -66,7 +70,7 @@ func hasSimpleFallback(e *callgraph.Endpoint, c callgraph.Call) bool {
 	to, spare := c.To.System, c.Fallbacks[0].System
 	isThirdSystem := spare != to && spare != e.System
 	involvesTopic := spare.Topic || to.Topic
-	return isThirdSystem && !involvesTopic && !hasEndpoints(spare)
+	return isThirdSystem && !involvesTopic && !hasNamedEndpoints(spare)
 }
 
 // callSuffix returns the endpoint name that distinguishes c from e's first call to the same system, or "" if both
@@ -82,7 +86,7 @@ func callSuffix(e *callgraph.Endpoint, c callgraph.Call) string {
 // operationOf returns the `do` value for a call to e, or "" if the call needs none.
 func operationOf(e *callgraph.Endpoint) string {
 	switch {
-	case hasEndpoints(e.System):
+	case hasNamedEndpoints(e.System):
 		return e.Name
 	case e.System.Topic:
 		return "publish"
@@ -108,7 +112,7 @@ const (
 // call adds the traced settings of c to k, and omits those that have their default values.
 func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 	if c.When != nil {
-		k.set("when", d.when(c))
+		k.set("when", d.branchNamesOf(c))
 	}
 	for _, key := range []struct {
 		name, value string
@@ -127,7 +131,7 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 		}
 	}
 	if c.Workers > 0 {
-		k.set("times", d.explained(formatInt(c.Times), fmt.Sprintf("the first of %d workers that share these calls", c.Workers)))
+		k.set("times", d.withComment(formatInt(c.Times), fmt.Sprintf("the first of %d workers that share these calls", c.Workers)))
 	}
 	if c.Retries > 0 {
 		var retry mapBuilder
@@ -141,7 +145,7 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 			retry.setText("base", callgraph.Duration(callgraph.Round(min(2*float64(c.Backoff), backoffMax), jitterRounding)))
 		}
 		guessed := retry.node()
-		d.comments[guessed] = comment{"the most retries in any trace", true}
+		d.comments[guessed] = comment{text: "the most retries in any trace", guess: true}
 		k.set("retry", guessed)
 	}
 }

@@ -9,9 +9,12 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// choices adds the `branches` key for all endpoints of a service, and records the name of each branch in
+// This file writes branches into the scenario. A branch is one code path through an endpoint, and a choice is a set
+// of branches of which each request takes exactly one. Call.When lists the branches that make a call.
+
+// addBranches adds the `branches` key for all endpoints of a service, and records the name of each branch in
 // d.branches.
-func (d *draft) choices(k *mapBuilder, s *callgraph.System) {
+func (d *draft) addBranches(k *mapBuilder, s *callgraph.System) {
 	var choices mapBuilder
 	choiceNames, branchNames := callgraph.Names{}, callgraph.Names{}
 	for _, e := range s.Endpoints {
@@ -60,8 +63,8 @@ func percentages(names []string, shares []float64) *document.Node {
 	return all.node()
 }
 
-// when returns the names of the branches of a call.
-func (d *draft) when(c callgraph.Call) *document.Node {
+// branchNamesOf returns the names of the branches of a call.
+func (d *draft) branchNamesOf(c callgraph.Call) *document.Node {
 	var names []*document.Node
 	for _, b := range c.When {
 		names = append(names, document.NewText(d.branches[b]))
@@ -69,10 +72,10 @@ func (d *draft) when(c callgraph.Call) *document.Node {
 	return document.NewList(names...)
 }
 
-// withoutOverruledBranches removes `when` from each call whose `chance` or `share` the user has corrected without
+// withoutOverriddenWhen removes `when` from each call whose `chance` or `share` the user has corrected without
 // also setting `when`. The corrected value then applies to all requests. before and after are the same subtree
 // without and with the corrections.
-func withoutOverruledBranches(before, after *document.Node) *document.Node {
+func withoutOverriddenWhen(before, after *document.Node) *document.Node {
 	if before == nil || before == after {
 		return after
 	}
@@ -83,7 +86,7 @@ func withoutOverruledBranches(before, after *document.Node) *document.Node {
 		return yamledit.With(after, []string{"when"}, nil)
 	}
 	for _, e := range after.Entries {
-		if inner := withoutOverruledBranches(before.Get(e.Key.Text), e.Value); inner != e.Value {
+		if inner := withoutOverriddenWhen(before.Get(e.Key.Text), e.Value); inner != e.Value {
 			after = yamledit.With(after, []string{e.Key.Text}, inner)
 		}
 	}

@@ -10,6 +10,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file adds the calls that only the configuration shows. A workload is a deployed program from the manifests or
+// Compose files; its Outside stores are those whose address it has, but which the files do not define. Miss records a
+// dependency with an unknown target, as a question for the user. Unlike inNoTrace, System.Untraced means that the
+// system appears in its callers' spans but emits none itself.
+
 // addOutsideStores adds a system for each external store, such as a managed database, that the settings of an
 // untraced service refer to. Services that name the same host and product share one system.
 func (m *model) addOutsideStores() {
@@ -19,7 +24,7 @@ func (m *model) addOutsideStores() {
 	}
 	known := map[identity]*workload.Workload{}
 	for _, s := range slices.Clone(m.Systems) {
-		if !m.untraced[s] {
+		if !m.inNoTrace[s] {
 			continue
 		}
 		caller := m.workloads[s]
@@ -36,7 +41,7 @@ func (m *model) addOutsideStores() {
 				}
 				added := m.add(w)
 				w.Name = added.Name
-				known[id], m.systems[w.Name], m.outside[added] = w, added, fmt.Sprintf("%s of %q", store.Setting, s.Name)
+				known[id], m.systems[w.Name], m.externalStoreSetting[added] = w, added, fmt.Sprintf("%s of %q", store.Setting, s.Name)
 			}
 			caller.Call(known[id])
 		}
@@ -52,14 +57,14 @@ func (m *model) connect() {
 		for _, to := range m.configuredCallees(s) {
 			switch {
 			case s.Kind != callgraph.Service:
-			case !m.untraced[s] && !s.Untraced:
+			case !m.inNoTrace[s] && !s.Untraced:
 				if !slices.ContainsFunc(callees(s), func(c *callgraph.System) bool { return m.workloads[c] == m.workloads[to] }) {
 					unseen = append(unseen, describeCall(s, to))
 				}
 			case s.Untraced: // the time that its callers saw includes its calls
 				unseen = append(unseen, describeCall(s, to))
 			case leadsTo(to, s, safe):
-				m.circular = append(m.circular, describeCall(s, to))
+				m.droppedCyclicCalls = append(m.droppedCyclicCalls, describeCall(s, to))
 			default:
 				addCall(s, to, callgraph.Policy{})
 			}

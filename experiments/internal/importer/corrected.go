@@ -11,6 +11,11 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
+// This file queries the user's corrections. A workload is a deployed program, and a load is an entry under the
+// scenario's `load` key. A workload's Product is "" for a service; its Sign is the evidence for a guessed product, or
+// "" if the image identifies it; Operated means that a Kubernetes operator manages it. callgraph.Plain converts a
+// name to its spelling in the scenario.
+
 // correctionList holds the user's corrections (--with), flattened to one entry per value. The import consults it
 // early, so that it keeps any system that they refer to, even one that it would otherwise exclude.
 type correctionList []correction
@@ -36,7 +41,7 @@ func listCorrections(n *document.Node, above ...string) (all correctionList) {
 
 // namelessKeys lists keys whose values are free text or product names. A match with a system name there is a
 // coincidence.
-var namelessKeys = []string{"title", "lesson", "conclusion", "labels", "question", "products", "files", "kind", "proxy", "settings", missingKey}
+var namelessKeys = []string{"title", "lesson", "conclusion", "labels", "question", "products", "files", "kind", "proxy", "settings", missingCallsKey}
 
 // newCorrection returns the correction for a path, with the names that it may refer to.
 func newCorrection(path []string, value *document.Node) correction {
@@ -86,8 +91,8 @@ func (c correctionList) removes(system string) bool {
 
 func (c correction) isRemoval() bool { return c.value.Kind == document.Null }
 
-// touches tells whether a correction is at a path, or below it.
-func (c correctionList) touches(path ...string) bool {
+// changesPath tells whether a correction is at a path, or below it.
+func (c correctionList) changesPath(path ...string) bool {
 	return slices.ContainsFunc(c, func(one correction) bool { return one.isBelow(path...) })
 }
 
@@ -95,26 +100,26 @@ func (c correction) isBelow(path ...string) bool {
 	return len(c.path) >= len(path) && slices.Equal(c.path[:len(path)], path)
 }
 
-func (c correctionList) changesLoad(name string) bool { return c.touches("load", name) }
+func (c correctionList) changesLoad(name string) bool { return c.changesPath("load", name) }
 
 // serviceKeys lists the keys that a service can have and a store cannot.
-var serviceKeys = []string{"service", "threads", "cores", "queue", "errors", "check", "balancer", "deploy", "autoscale", missingKey}
+var serviceKeys = []string{"service", "threads", "cores", "queue", "errors", "check", "balancer", "deploy", "autoscale", missingCallsKey}
 
-func (c correction) isOfService() bool {
+func (c correction) setsServiceKey() bool {
 	return len(c.path) > 2 && c.path[0] == "systems" && slices.Contains(serviceKeys, c.path[2])
 }
 
-// overrule applies the user's corrections to a workload that was classified as a store or broker. It becomes a
+// reclassify applies the user's corrections to a workload that was classified as a store or broker. It becomes a
 // service if they set `kind: service`, or if the classification was a guess and they set keys that only a service
 // has. If they give an operator-managed store another kind, the detected product's settings are dropped.
-func (c correctionList) overrule(w *workload.Workload) {
+func (c correctionList) reclassify(w *workload.Workload) {
 	name := callgraph.Plain(w.Name)
 	isGuess := w.Sign != "" || w.Product == workload.OtherStore || w.Product == workload.OtherBroker
 	for _, one := range c {
-		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingKey)
+		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingCallsKey)
 		makesCall := one.isBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
 		setsKind := one.isBelow("systems", name, "kind")
-		treatsAsService := one.isOfService() || makesCall
+		treatsAsService := one.setsServiceKey() || makesCall
 		switch {
 		case w.Product == "" || !one.isBelow("systems", name) || dropsKey:
 		case setsKind && one.value.Text == callgraph.Service, isGuess && treatsAsService:

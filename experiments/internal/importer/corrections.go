@@ -14,6 +14,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file applies the corrections, which are the user's overrides from the --with file. decode.Respell reconciles
+// keys that have several names. In a param.Value schema, Shorthand is the key that a bare scalar sets, and Named
+// marks a map whose keys the user chooses.
+
 // correct returns tree with the user's corrections applied, in the same way as a variant. It notes anything that
 // they add, because a misspelled name silently creates a new system or call.
 func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) {
@@ -39,7 +43,7 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	for _, e := range tree.Get("systems").Entries {
 		name, now := e.Key.Text, yamledit.At(corrected, "systems", e.Key.Text)
 		if now != nil && now != e.Value {
-			now = keepShorthands(e.Value, withoutOverruledBranches(e.Value, now), service)
+			now = keepShorthands(e.Value, withoutOverriddenWhen(e.Value, now), service)
 			if endpoints := now.Get("endpoints"); endpoints != nil { // move the long endpoints map to the end
 				now = yamledit.With(yamledit.With(now, []string{"endpoints"}, nil), []string{"endpoints"}, endpoints)
 			}
@@ -54,7 +58,7 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	for _, a := range additions(tree, corrected, nil) {
 		if added = append(added, a.path); a.meant != "" {
 			added[len(added)-1] += fmt.Sprintf(" (did you mean %q?)", a.meant)
-			d.nearMisses = append(d.nearMisses, a)
+			d.likelyTypos = append(d.likelyTypos, a)
 		}
 	}
 	if added != nil {
@@ -111,7 +115,7 @@ func additions(before, after *document.Node, path []string) (added []addition) {
 // inText is used instead, which has the same errors positioned in the generated scenario.
 func (d *draft) locateErrors(tree *document.Node, o Options, inText error) error {
 	var r document.Reader
-	for _, typo := range d.nearMisses {
+	for _, typo := range d.likelyTypos {
 		if typo.key.Pos.Line > 0 {
 			r.Errorf(typo.key, "the imported files have no %s; did you mean %q?", typo.path, typo.meant)
 		}

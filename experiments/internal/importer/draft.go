@@ -14,17 +14,22 @@ import (
 	"nines/sim/words"
 )
 
+// This file assembles the scenario. An entry point (callgraph.Entry) is an endpoint that receives external requests,
+// and a load is the group of simulated clients that sends them: `open` is its request rate and `asks` its mix of
+// endpoints. A workload is a deployed program; its Gateway holds the timeout and retry keys of the ingress gateway in
+// front of it. Names.Take reserves a unique name.
+
 // draft builds the YAML tree of a scenario from a model. Comments are keyed by value node, so a comment disappears
 // when a correction replaces its value.
 type draft struct {
 	*model
-	comments   map[*document.Node]comment
-	sites      map[string]string // the site name for each zone
-	zones      []string          // sorted
-	pools      []*pool
-	entries    []entry
-	branches   map[*callgraph.Branch]string // their names
-	nearMisses []addition                   // names in the corrections that look like typos
+	comments    map[*document.Node]comment
+	sites       map[string]string // the site name for each zone
+	zones       []string          // sorted
+	pools       []*pool
+	entries     []entry
+	branches    map[*callgraph.Branch]string // their names
+	likelyTypos []addition                   // names in the corrections that look like typos
 }
 
 // comment is the YAML comment on a value. If guess is set, text says why the value had to be guessed.
@@ -63,7 +68,7 @@ func newDraft(m *model) *draft {
 // guess returns a node for a value that the input does not provide, and records the reason as its comment.
 func (d *draft) guess(value, reason string) *document.Node {
 	n := document.NewText(value)
-	d.comments[n] = comment{reason, true}
+	d.comments[n] = comment{text: reason, guess: true}
 	return n
 }
 
@@ -73,10 +78,10 @@ func (d *draft) capacityGuess(value, reason string) *document.Node {
 	return d.guess("guess("+value+")", reason)
 }
 
-// explained returns a node with an explanatory comment, for a value that is not a guess.
-func (d *draft) explained(value, text string) *document.Node {
+// withComment returns a node with an explanatory comment, for a value that is not a guess.
+func (d *draft) withComment(value, text string) *document.Node {
 	n := document.NewText(value)
-	d.comments[n] = comment{text, false}
+	d.comments[n] = comment{text: text}
 	return n
 }
 
@@ -133,7 +138,7 @@ func (d *draft) links() *document.Node {
 	} else {
 		links.setText("default", d.Link.String())
 	}
-	links.set("internet", d.explained("0s", "traces exclude the users' network latency"))
+	links.set("internet", d.withComment("0s", "traces exclude the users' network latency"))
 	return links.node()
 }
 
@@ -175,13 +180,13 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	s, rate, traced, slowest := entries[0].To.System, rateOf(entries...), 0, 0.0
 	for _, e := range entries {
 		traced, slowest = traced+e.Requests, max(slowest, e.Slowest.Seconds())
-		if d.entries = append(d.entries, entry{e, name, ""}); hasEndpoints(s) {
+		if d.entries = append(d.entries, entry{e, name, ""}); hasNamedEndpoints(s) {
 			d.entries[len(d.entries)-1].operation = e.To.Name
 		}
 	}
 	var load mapBuilder
 	load.setText("calls", s.Name)
-	isGuessedEntry := traced == 0 && !d.isExposed(s) && !d.isPublished(s)
+	isGuessedEntry := traced == 0 && !d.getsExternalTraffic(s) && !d.publishesHostPort(s)
 	if isGuessedEntry {
 		load.set("calls", d.guess(s.Name, "the input shows no entry point"))
 	}
@@ -191,18 +196,18 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 		load.set("open", d.capacityGuess(open, "the input has no request rate"))
 	case entries[0].Rate == 0:
 		load.set("open", d.guess(open, "the input has no request rate"))
-	case traced < tracesMin && slices.ContainsFunc(entries, isUnscaled):
+	case traced < tracesMin && slices.ContainsFunc(entries, lacksSamplingRate):
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")+", and not corrected for sampling"))
-	case slices.ContainsFunc(entries, isUnscaled):
+	case slices.ContainsFunc(entries, lacksSamplingRate):
 		load.set("open", d.guess(open, "the sampling rate is unknown; at 10% sampling, multiply this by 10"))
 	case traced < tracesMin:
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")))
 	default:
 		load.setText("open", open)
 	}
-	if hasEndpoints(s) {
+	if hasNamedEndpoints(s) {
 		load.set("asks", shares(entries))
-	} else if s.Kind == callgraph.Service && !d.untraced[s] {
+	} else if s.Kind == callgraph.Service && !d.inNoTrace[s] {
 		if load.setText("reads", "100%"); entries[0].To.Write {
 			load.setText("reads", "0%")
 		}
@@ -231,7 +236,7 @@ func shares(entries []*callgraph.Entry) *document.Node {
 	return percentages(names, parts)
 }
 
-func isUnscaled(e *callgraph.Entry) bool { return e.Unscaled }
+func lacksSamplingRate(e *callgraph.Entry) bool { return e.Unscaled }
 
 // roundUp returns the next of 1, 2, 5, 10, 20 and so on.
 func roundUp(x float64) float64 {

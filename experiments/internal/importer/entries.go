@@ -11,8 +11,13 @@ import (
 	"nines/sim/words"
 )
 
-// frontName matches the usual names of the service that users see.
-var frontName = regexp.MustCompile(`(^|[-_])(front|frontend|web|webapp|www|ui|client|gateway|nginx|proxy)($|[-_])`)
+// This file guesses the entry points: the services that receive external requests. Each gets a load, which is a group
+// of simulated clients. A workload is a deployed program. It is Exposed through an Ingress, load balancer or the
+// like, and Published if Compose maps one of its ports to the host. Its Product is "" unless it is a store or broker.
+// Auxiliary roles are load generators, jobs, admin tools and telemetry.
+
+// frontendName matches the usual names of the service that users see.
+var frontendName = regexp.MustCompile(`(^|[-_])(front|frontend|web|webapp|www|ui|client|gateway|nginx|proxy)($|[-_])`)
 
 // role returns the role of a system's workload. A system known only from traces is a server.
 func (m *model) role(s *callgraph.System) workload.Role {
@@ -22,24 +27,24 @@ func (m *model) role(s *callgraph.System) workload.Role {
 	return workload.Server
 }
 
-// serves tells whether a system is a service that waits for requests.
-func (m *model) serves(s *callgraph.System) bool {
+// servesRequests tells whether a system is a service that waits for requests.
+func (m *model) servesRequests(s *callgraph.System) bool {
 	return s.Kind == callgraph.Service && (m.role(s) == workload.Server || m.role(s) == workload.Proxy)
 }
 
-// isExposed reports whether s is a service that the files expose to users, or that a load generator calls.
-func (m *model) isExposed(s *callgraph.System) bool {
+// getsExternalTraffic reports whether s is a service that the files expose to users, or that a load generator calls.
+func (m *model) getsExternalTraffic(s *callgraph.System) bool {
 	w := m.workloads[s]
 	return w != nil && s.Kind == callgraph.Service && !w.Role.IsAuxiliary() && (w.Exposed || m.loadTested[w.Name])
 }
 
-// isPublished reports whether s is an application service with a published port. That is weaker evidence of an
-// entry point than isExposed.
-func (m *model) isPublished(s *callgraph.System) bool {
-	return m.workloads[s] != nil && m.workloads[s].Published && m.serves(s) && !m.isBacking(s)
+// publishesHostPort reports whether s is an application service with a published port. That is weaker evidence of an
+// entry point than getsExternalTraffic.
+func (m *model) publishesHostPort(s *callgraph.System) bool {
+	return m.workloads[s] != nil && m.workloads[s].Published && m.servesRequests(s) && !m.isThirdPartyServer(s)
 }
 
-func (m *model) isBacking(s *callgraph.System) bool {
+func (m *model) isThirdPartyServer(s *callgraph.System) bool {
 	return m.workloads[s] != nil && m.workloads[s].IsBacking()
 }
 
@@ -47,14 +52,14 @@ func (m *model) isBacking(s *callgraph.System) bool {
 // listed from strongest to weakest, and the first that differs decides.
 func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	for _, sign := range []func(*callgraph.System) bool{
-		m.isExposed, m.isPublished, m.serves,
-		func(s *callgraph.System) bool { return !m.isBacking(s) },
+		m.getsExternalTraffic, m.publishesHostPort, m.servesRequests,
+		func(s *callgraph.System) bool { return !m.isThirdPartyServer(s) },
 		func(s *callgraph.System) bool {
-			return len(m.configuredCallees(s)) > 0 || frontName.MatchString(s.Name)
+			return len(m.configuredCallees(s)) > 0 || frontendName.MatchString(s.Name)
 		},
 		func(s *callgraph.System) bool { return m.role(s) == workload.Proxy },
-		func(s *callgraph.System) bool { return frontName.MatchString(s.Name) },
-		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
+		func(s *callgraph.System) bool { return frontendName.MatchString(s.Name) },
+		func(s *callgraph.System) bool { return backendName.MatchString(s.Name) },
 	} {
 		if order := spans.CompareBool(sign(b), sign(a)); order != 0 {
 			return order
@@ -63,12 +68,12 @@ func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	return 0
 }
 
-// roots returns the given systems that none of the others calls, directly or transitively.
-func roots(among []*callgraph.System) []*callgraph.System {
+// uncalledAmong returns the given systems that none of the others calls, directly or transitively.
+func uncalledAmong(among []*callgraph.System) []*callgraph.System {
 	behind := map[*callgraph.System]bool{}
 	for _, s := range among {
 		for _, to := range callees(s) {
-			leadsTo(to, nil, behind)
+			markReachable(to, behind)
 		}
 	}
 	return filter(among, func(s *callgraph.System) bool { return !behind[s] })
@@ -83,13 +88,13 @@ func filter(systems []*callgraph.System, fits func(*callgraph.System) bool) []*c
 // published port that no other entry point reaches (Compose files often publish ports only for debugging). If
 // there are none, it falls back to services without callers, and finally to the stores themselves.
 func (m *model) guessEntries() {
-	outermost := roots(filter(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || m.isPublished(s) }))
-	entries := filter(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || slices.Contains(outermost, s) })
-	uncalled := roots(m.Systems)
+	outermost := uncalledAmong(filter(m.Systems, func(s *callgraph.System) bool { return m.getsExternalTraffic(s) || m.publishesHostPort(s) }))
+	entries := filter(m.Systems, func(s *callgraph.System) bool { return m.getsExternalTraffic(s) || slices.Contains(outermost, s) })
+	uncalled := uncalledAmong(m.Systems)
 	for _, otherwise := range [][]*callgraph.System{
-		m.withoutConsumers(filter(uncalled, m.serves)),
+		m.withoutConsumers(filter(uncalled, m.servesRequests)),
 		filter(uncalled, func(s *callgraph.System) bool { return s.Kind == callgraph.Service }),
-		filter(m.Systems, func(s *callgraph.System) bool { return !m.isCoordinator(s) }),
+		filter(m.Systems, func(s *callgraph.System) bool { return !m.isKafkaCoordinator(s) }),
 	} {
 		if len(entries) == 0 {
 			entries = otherwise
@@ -109,7 +114,7 @@ const loadSuffix = "-users"
 // withCorrectedLoads returns entries plus the systems whose loads (NAME-users) the corrections refer to. It puts
 // another system first if it can, because the first load is named "users" and would not match such a correction.
 func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all []*callgraph.System) {
-	isNamed := func(s *callgraph.System) bool { return m.corrected.namesLoadOf(s.Name) }
+	isNamed := func(s *callgraph.System) bool { return m.corrections.namesLoadOf(s.Name) }
 	others := slices.DeleteFunc(slices.Concat(entries, uncalled), isNamed)
 	for _, s := range slices.Concat(others[:min(1, len(others))], entries, filter(m.Systems, isNamed)) {
 		all = words.Once(all, s)
@@ -139,7 +144,7 @@ func (m *model) withoutConsumers(services []*callgraph.System) (kept []*callgrap
 	for _, s := range services {
 		if !m.mayConsume(s) || !slices.ContainsFunc(callees(s), isFed) {
 			kept = append(kept, s)
-			leadsTo(s, nil, behind)
+			markReachable(s, behind)
 		}
 	}
 	return kept

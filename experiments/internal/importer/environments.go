@@ -15,6 +15,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file restricts an import to one environment, such as production. An environments.Choice lists the imported
+// (Taken) and excluded (Left) namespaces, and Leaves reports whether it excludes a workload. Groups are environments
+// within one namespace, such as *-staging. Means matches a name or its synonym. Corrections are the user's overrides
+// (--with), and a gap is a part of the system that may be missing from the scenario.
+
 const howToChoose = "Choose one with --environment NAME."
 
 // selection is the part of the input that is imported: the traces and workloads of one environment.
@@ -150,7 +155,7 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 	for _, w := range workloads {
 		name := callgraph.Plain(w.Name)
 		system := d.systems[w.Name]
-		if system != nil && !d.untraced[system] {
+		if system != nil && !d.inNoTrace[system] {
 			continue // it has the name that the traces give it
 		}
 		d.names[name] = true // also of a tool, which a correction brings back
@@ -160,7 +165,7 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 			d.names[name+loadSuffix] = true
 		}
 	}
-	for system := range d.outside { // an answer may give this name to a store of the taken environment
+	for system := range d.externalStoreSetting { // an answer may give this name to a store of the taken environment
 		delete(d.names, system.Name)
 	}
 	return d.names

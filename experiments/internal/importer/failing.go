@@ -7,6 +7,9 @@ import (
 	"nines/experiments"
 )
 
+// This file warns about a scenario that fails without any fault. A load is a group of simulated clients. Its yield is
+// its availability: Num successful requests out of Den sent.
+
 // The shares of a load's requests that may fail in a run without faults before there is a warning.
 const (
 	guessedFailuresMax = 0.01

@@ -18,6 +18,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file validates an import by simulating it. An entry is an endpoint that receives external requests, and its
+// load is the group of simulated clients that sends them. In a yield (availability), Num counts the successes and Den
+// all requests. In a latency, Num is in nanoseconds.
+
 // The tolerances for comparing the simulation with the traces, and the sample sizes that a comparison needs.
 const (
 	RateWithin   = 0.05

@@ -15,6 +15,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file explains errors in the corrections, which are the user's overrides (--with). mistake.Of returns the
+// structured cause of an error, with the name or value that was rejected.
+
 // withHints adds hints to the errors that corrections cause, explaining how the import classified the systems and
 // zones involved. The corrections may have been valid for an earlier import. drafted is the uncorrected tree.
 func (d *draft) withHints(err error, drafted *document.Node) error {
@@ -36,12 +39,12 @@ func (d *draft) withHints(err error, drafted *document.Node) error {
 // hintOfKind returns a hint if the error comes from treating s as a service when it was imported as a store, and
 // otherwise "".
 func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
-	if s.Kind == callgraph.Service || !d.untraced[s] {
+	if s.Kind == callgraph.Service || !d.inNoTrace[s] {
 		return ""
 	}
 	inLine := namePattern.FindAllString(e.Source, -1)
-	hasServiceKey := slices.ContainsFunc(d.corrected, func(c correction) bool {
-		return c.isBelow("systems", s.Name) && (c.isOfService() || c.isBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
+	hasServiceKey := slices.ContainsFunc(d.corrections, func(c correction) bool {
+		return c.isBelow("systems", s.Name) && (c.setsServiceKey() || c.isBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
 	})
 	cause := mistake.Of(e)
 	if lacksMeasure := cause.Kind == mistake.NotMeasured && cause.Name == s.Name; !hasServiceKey && !lacksMeasure {
@@ -62,7 +65,7 @@ func hintOfMachines(name string, s *callgraph.System, drafted *document.Node) st
 	if s.Kind == callgraph.Service {
 		counted = "in one environment"
 	}
-	key := sizeKey(yamledit.At(drafted, "systems", s.Name, "kind").Text)
+	key := machineCountKey(yamledit.At(drafted, "systems", s.Name, "kind").Text)
 	return fmt.Sprintf("the import counts only the machines of %[1]q %[2]s: if there are more, set systems.%[1]s.%[3]s", s.Name, counted, key)
 }
 

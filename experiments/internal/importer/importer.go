@@ -17,6 +17,9 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
+// This file runs the steps of an import. The model merges the traced call graph with the workloads (the deployed
+// programs), and the draft turns it into YAML. A gap is a part of the system that may be missing from the scenario.
+
 // Options configures an import.
 type Options struct {
 	Registry    *experiments.Registry
@@ -95,9 +98,9 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err
 	}
-	m.addUnread(taken.gaps)
+	m.addUnreadInputGaps(taken.gaps)
 	d := newDraft(m)
-	drafted := m.corrected.withRemovedKeys(d.scenario())
+	drafted := m.corrections.withRemovalPlaceholders(d.scenario())
 	tree, err := d.correct(drafted, o)
 	if err != nil {
 		return nil, d.withHints(err, drafted)
@@ -112,7 +115,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	out.Notes = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...)
 	out.Guesses = d.guessesIn(tree)
-	out.Unknown = m.unknown()
+	out.Unknown = m.unknowableProperties()
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.calls = d.entries, m.Requests()
 	if out.file != nil {
@@ -135,7 +138,7 @@ func (out *Import) describe(m *model, kept *document.Node) {
 		if kept.Get(s.Name) == nil {
 			continue
 		}
-		out.Systems = append(out.Systems, System{s.Name, s.Kind, !m.untraced[s], m.workloads[s] != nil && m.outside[s] == ""})
+		out.Systems = append(out.Systems, System{s.Name, s.Kind, !m.inNoTrace[s], m.workloads[s] != nil && m.externalStoreSetting[s] == ""})
 		for _, to := range callees(s) {
 			if kept.Get(to.Name) != nil {
 				out.Edges = append(out.Edges, Edge{s.Name, to.Name})

@@ -13,6 +13,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file pairs systems from traces with workloads, the deployed programs from manifests or Compose files. Aliases
+// are the names that traces use or may use. An Untraced system appears only in its callers' spans. A workload's
+// Product is "" for a service, and OtherStore for a store that nines has no model of.
+
 // normalizedName removes what often differs between traces and manifests: case, punctuation, and the suffix
 // "service" or "svc".
 func normalizedName(name string) string {
@@ -32,17 +36,23 @@ func normalizedName(name string) string {
 // first.
 var matchRules = []func(s *callgraph.System, w *workload.Workload) bool{
 	func(s *callgraph.System, w *workload.Workload) bool {
-		return slices.Contains(s.Aliases, w.Name) && (s.Kind == w.Product || w.Product == "" || s.Kind != callgraph.Service || s.Untraced)
+		hasOwnServiceSpans := s.Kind == callgraph.Service && !s.Untraced
+		isServiceNamedLikeStore := hasOwnServiceSpans && w.Product != "" && s.Kind != w.Product
+		return slices.Contains(s.Aliases, w.Name) && !isServiceNamedLikeStore
 	},
 	func(s *callgraph.System, w *workload.Workload) bool {
 		return s.Namespace == w.Namespace && sameName(s, w)
 	},
 	sameName,
 	func(s *callgraph.System, w *workload.Workload) bool { // Helm puts the name of the release first
-		return compatibleKinds(s, w) && !external(s) && slices.ContainsFunc(s.Aliases, func(name string) bool { return strings.HasSuffix(w.Name, "-"+name) })
+		mayBeSame := compatibleKinds(s, w) && !external(s)
+		endsWorkloadName := func(name string) bool { return strings.HasSuffix(w.Name, "-"+name) }
+		return mayBeSame && slices.ContainsFunc(s.Aliases, endsWorkloadName)
 	},
 	func(s *callgraph.System, w *workload.Workload) bool {
-		return !external(s) && (s.Kind == w.Product && s.Kind != workload.OtherStore || s.Kind == w.Name)
+		isSameKnownProduct := s.Kind == w.Product && s.Kind != workload.OtherStore
+		isNamedAfterProduct := s.Kind == w.Name
+		return !external(s) && (isSameKnownProduct || isNamedAfterProduct)
 	},
 }
 
@@ -58,16 +68,23 @@ func external(s *callgraph.System) bool {
 
 // inOtherNamespace reports whether the traces place s in a different namespace from w.
 func inOtherNamespace(s *callgraph.System, w *workload.Workload) bool {
-	return w.Namespace != "" && (s.Namespace != "" && s.Namespace != w.Namespace || slices.ContainsFunc(s.Aliases, func(name string) bool {
-		_, namespace, has := strings.Cut(name, ".")
-		return has && !s.Topic && namespace != w.Namespace
-	}))
+	if w.Namespace == "" {
+		return false
+	}
+	reportsOtherNamespace := s.Namespace != "" && s.Namespace != w.Namespace
+	isHostInOtherNamespace := func(name string) bool {
+		_, namespace, hasDot := strings.Cut(name, ".")
+		isQualifiedHost := hasDot && !s.Topic
+		return isQualifiedHost && namespace != w.Namespace
+	}
+	return reportsOtherNamespace || slices.ContainsFunc(s.Aliases, isHostInOtherNamespace)
 }
 
 // compatibleKinds reports whether s and w could be the same kind of system. An unrecognized store, or a system
 // without its own spans, is compatible with anything.
 func compatibleKinds(s *callgraph.System, w *workload.Workload) bool {
-	return s.Kind == cmp.Or(w.Product, callgraph.Service) || s.Kind == "primary" || s.Untraced
+	isKindUnknown := s.Kind == workload.OtherStore || s.Untraced
+	return s.Kind == cmp.Or(w.Product, callgraph.Service) || isKindUnknown
 }
 
 // sameName reports whether s and w have compatible kinds and a normalized name in common. A traced name of the
@@ -78,7 +95,8 @@ func sameName(s *callgraph.System, w *workload.Workload) bool {
 		if has && namespace != cmp.Or(w.Namespace, namespace) {
 			return false
 		}
-		return normalizedName(name) == normalizedName(w.Name) || slices.ContainsFunc(w.Aliases, func(alias string) bool { return normalizedName(name) == normalizedName(alias) })
+		matchesTracedName := func(declared string) bool { return normalizedName(name) == normalizedName(declared) }
+		return matchesTracedName(w.Name) || slices.ContainsFunc(w.Aliases, matchesTracedName)
 	})
 }
 
@@ -99,18 +117,21 @@ func (m *model) match(workloads []workload.Workload) map[string]*callgraph.Syste
 			}
 		}
 		for _, s := range m.Systems {
-			switch all := found[s]; {
-			case len(all) == 1 && (matchCounts[all[0]] == 1 || s.Topic):
+			all := found[s]
+			isUniqueMatch := len(all) == 1 && (matchCounts[all[0]] == 1 || s.Topic)
+			matchesSeveralNamespaces := len(all) > 1 && all[0].Namespace != all[1].Namespace
+			switch {
+			case isUniqueMatch:
 				m.workloads[s] = all[0]
 				systems[all[0].Name] = cmp.Or(systems[all[0].Name], s)
 				if rank >= reliableRules || inOtherNamespace(s, all[0]) {
-					m.assumed[s] = strconv.Quote(all[0].Name)
+					m.uncertainMatch[s] = strconv.Quote(all[0].Name)
 					if all[0].Namespace != "" {
-						m.assumed[s] += " in namespace " + strconv.Quote(all[0].Namespace)
+						m.uncertainMatch[s] += " in namespace " + strconv.Quote(all[0].Namespace)
 					}
-					unsure = append(unsure, fmt.Sprintf("%q is %s", s.Name, m.assumed[s]))
+					unsure = append(unsure, fmt.Sprintf("%q is %s", s.Name, m.uncertainMatch[s]))
 				}
-			case len(all) > 1 && all[0].Namespace != all[1].Namespace:
+			case matchesSeveralNamespaces:
 				ambiguous = words.Once(ambiguous, s.Name)
 			}
 		}
@@ -119,7 +140,7 @@ func (m *model) match(workloads []workload.Workload) map[string]*callgraph.Syste
 		m.note("Names or namespaces differ between traces and manifests. The import assumes that %s.", words.List(unsure, "and"))
 	}
 	if ambiguous != nil {
-		m.note("Several namespaces have %s. Export the manifests of only one.", words.Some(words.Quoted(ambiguous), 3))
+		m.note("Several namespaces have %s. Export the manifests of only one.", words.Some(words.Quoted(ambiguous), namesShown))
 	}
 	return systems
 }

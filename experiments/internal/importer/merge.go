@@ -10,22 +10,26 @@ import (
 	"nines/sim/words"
 )
 
+// This file builds the model. A workload is a deployed program. Its Product is "" for a service, its Gateway holds
+// the timeout and retry keys of its ingress route, and IsAbsorbed marks Kafka controllers that are already counted
+// with their brokers. A gap is a dependency that may be missing. Corrections are the user's overrides (--with).
+
 // model is the call graph from the traces, merged with the workloads from manifests or Compose files.
 type model struct {
 	*callgraph.Graph
-	workloads map[*callgraph.System]*workload.Workload
-	untraced  map[*callgraph.System]bool   // systems that appear in no trace, not even as a callee (unlike System.Untraced)
-	assumed   map[*callgraph.System]string // for an uncertain match, the workload and its namespace, as shown to the user
-	names     callgraph.Names              // the names in use for systems, loads and sites
-	notes     []string
+	workloads      map[*callgraph.System]*workload.Workload
+	inNoTrace      map[*callgraph.System]bool   // systems that appear in no trace, not even as a callee (unlike System.Untraced)
+	uncertainMatch map[*callgraph.System]string // for an uncertain match, the workload and its namespace, as shown to the user
+	names          callgraph.Names              // the names in use for systems, loads and sites
+	notes          []string
 
-	systems    map[string]*callgraph.System // by the name of the workload
-	outside    map[*callgraph.System]string // the setting with the address of a store that no file describes
-	loadTested map[string]bool              // the workloads that a load generator calls
-	circular   []string                     // describes the calls that were dropped to avoid cycles
-	jobQueues  []jobQueue
-	gaps       []gap
-	corrected  correctionList
+	systems              map[string]*callgraph.System // by the name of the workload
+	externalStoreSetting map[*callgraph.System]string // the setting with the address of a store that no file describes
+	loadTested           map[string]bool              // the workloads that a load generator calls
+	droppedCyclicCalls   []string                     // describes the calls that were dropped to avoid cycles
+	jobQueues            []jobQueue
+	gaps                 []gap
+	corrections          correctionList
 }
 
 func (m *model) note(format string, args ...any) {
@@ -37,17 +41,17 @@ func (m *model) note(format string, args ...any) {
 // still apply when manifests are added.
 func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) *model {
 	m := &model{
-		Graph:      g,
-		workloads:  map[*callgraph.System]*workload.Workload{},
-		untraced:   map[*callgraph.System]bool{},
-		assumed:    map[*callgraph.System]string{},
-		names:      callgraph.Reserved(),
-		outside:    map[*callgraph.System]string{},
-		loadTested: map[string]bool{},
-		corrected:  c,
+		Graph:                g,
+		workloads:            map[*callgraph.System]*workload.Workload{},
+		inNoTrace:            map[*callgraph.System]bool{},
+		uncertainMatch:       map[*callgraph.System]string{},
+		names:                callgraph.Reserved(),
+		externalStoreSetting: map[*callgraph.System]string{},
+		loadTested:           map[string]bool{},
+		corrections:          c,
 	}
 	for i := range workloads {
-		c.overrule(&workloads[i])
+		c.reclassify(&workloads[i])
 	}
 	workloads, m.notes = workload.JoinClusters(workloads, c.names)
 	for _, s := range g.Systems {
@@ -76,12 +80,12 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 	if len(g.Entries) == 0 {
 		m.guessEntries()
 	}
-	m.feedWorkers()
-	if m.circular != nil {
-		m.note("Excluded calls that would form a dependency cycle: %s.", words.List(m.circular, "and"))
+	m.connectIdleWorkers()
+	if m.droppedCyclicCalls != nil {
+		m.note("Excluded calls that would form a dependency cycle: %s.", words.List(m.droppedCyclicCalls, "and"))
 	}
 	m.findGaps()
-	m.findUnsplit()
+	m.addUnsplitGaps()
 	m.dropCallsToRemoved()
 	m.noteUnreached()
 	return m
@@ -98,7 +102,7 @@ var auxiliaries = map[workload.Role]string{
 func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
 	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
 	hasService := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() && w.Product == "" })
-	lacksUsers := m.Traces == 0 && m.corrected.namesAllLoads(workloads)
+	lacksUsers := m.Traces == 0 && m.corrections.namesAllLoads(workloads)
 	dropsAuxiliaries := hasApplication && !lacksUsers
 	var left []string
 	for i := range workloads {
@@ -110,8 +114,8 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 			w.Role = workload.Server
 		}
 		switch {
-		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrected.names(w):
-		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrected.names(w):
+		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrections.names(w):
+		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrections.names(w):
 			left = append(left, fmt.Sprintf("%q (%s)", w.Name, auxiliaries[w.Role]))
 		default:
 			kept = append(kept, w)
@@ -127,7 +131,7 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 func (m *model) add(w *workload.Workload) *callgraph.System {
 	s := &callgraph.System{Name: m.names.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: workload.IsBroker(w.Product)}
 	s.Endpoints = []*callgraph.Endpoint{{System: s, Write: w.Product != ""}}
-	m.Systems, m.workloads[s], m.untraced[s] = append(m.Systems, s), w, true
+	m.Systems, m.workloads[s], m.inNoTrace[s] = append(m.Systems, s), w, true
 	return s
 }
 
@@ -148,29 +152,33 @@ func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 	return false
 }
 
+// markReachable adds to seen the system from, and every system that it calls directly or transitively.
+func markReachable(from *callgraph.System, seen map[*callgraph.System]bool) { leadsTo(from, nil, seen) }
+
 // noteUnreached adds notes about systems that receive no requests, since results say nothing about them, and about
 // gateway routes that no traced request uses.
 func (m *model) noteUnreached() {
 	var names []string
 	for _, s := range m.Systems {
-		if !reached(s) {
+		if !getsRequests(s) {
 			names = append(names, s.Name)
 		} else if w := m.workloads[s]; w != nil && w.Gateway != nil && !slices.ContainsFunc(m.Entries, func(e *callgraph.Entry) bool { return e.To.System == s }) {
 			m.note("A gateway has a route to %q, but no traced request enters there, so the route's policy is ignored.", s.Name)
 		}
 	}
 	if names != nil {
-		m.note("No requests reach %s, so the results do not cover %s.", words.Some(words.Quoted(names), 6), words.Agree(len(names), "it", "them"))
+		const unreachedShown = 6
+		m.note("No requests reach %s, so the results do not cover %s.", words.Some(words.Quoted(names), unreachedShown), words.Agree(len(names), "it", "them"))
 	}
 }
 
-// reached reports whether any requests reach s. It relies on the rates set by Graph.Spread.
-func reached(s *callgraph.System) bool {
+// getsRequests reports whether any requests reach s. It relies on the rates set by Graph.Spread.
+func getsRequests(s *callgraph.System) bool {
 	return slices.ContainsFunc(s.Endpoints, func(e *callgraph.Endpoint) bool { return e.Rate > 0 })
 }
 
-// unknown lists the properties that this kind of input cannot reveal, for the report.
-func (m *model) unknown() []string {
+// unknowableProperties lists the properties that this kind of input cannot reveal, for the report.
+func (m *model) unknowableProperties() []string {
 	all := []string{"queues", "pools", "breakers", "fallbacks"}
 	if m.Traces > 0 {
 		all = append(all, "timeouts, retries and optional calls where no traced call failed")
@@ -180,7 +188,7 @@ func (m *model) unknown() []string {
 	if len(m.workloads) == 0 {
 		all = append(all, "health checks")
 	}
-	if slices.ContainsFunc(m.Entries, isUnscaled) {
+	if slices.ContainsFunc(m.Entries, lacksSamplingRate) {
 		all = append(all, "the trace sampling rate")
 	}
 	return append(all, "failure rates")

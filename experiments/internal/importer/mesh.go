@@ -9,6 +9,9 @@ import (
 	"nines/sim"
 )
 
+// This file applies service mesh settings. A workload's Policy holds the timeout, retry and limit keys for calls to
+// it. BindsChannels means that it serves gRPC behind a Service that balances connections, not requests.
+
 // channelStreams is an effectively unlimited number of concurrent streams, matching the default of a grpc-go
 // server.
 const channelStreams = "100000"
@@ -22,9 +25,9 @@ func (d *draft) egressOf(s *callgraph.System) workload.Egress {
 	return workload.ThroughIstio
 }
 
-// mesh adds the settings that the cluster network imposes on a call: the callee's Istio policy if the caller has a
-// sidecar, or a single long-lived connection for a gRPC call without a proxy.
-func (d *draft) mesh(k *mapBuilder, from *callgraph.System, c callgraph.Call) {
+// addMeshKeys adds the settings that the cluster network imposes on a call: the callee's Istio policy if the caller
+// has a sidecar, or a single long-lived connection for a gRPC call without a proxy.
+func (d *draft) addMeshKeys(k *mapBuilder, from *callgraph.System, c callgraph.Call) {
 	callee, egress := d.workloads[c.To.System], d.egressOf(from)
 	if callee == nil {
 		return
@@ -39,7 +42,7 @@ func (d *draft) mesh(k *mapBuilder, from *callgraph.System, c callgraph.Call) {
 		channel.setText("size", "1")
 		channel.setText("streams", channelStreams)
 		pool := channel.node()
-		d.comments[pool] = comment{"one gRPC channel, which stays with one pod", true}
+		d.comments[pool] = comment{text: "one gRPC channel, which stays with one pod", guess: true}
 		k.set("pool", pool)
 	}
 }
@@ -51,7 +54,7 @@ func (d *draft) dropSidecarKeys(k *mapBuilder, s *callgraph.System) {
 		return slices.Contains([]string{"eject", "redispatch", "balance"}, e.Key.Text)
 	}
 	goesAround := func(from *callgraph.System) bool {
-		return from.Kind == callgraph.Service && d.egressOf(from) != workload.ThroughIstio && reached(from) && slices.Contains(callees(from), s)
+		return from.Kind == callgraph.Service && d.egressOf(from) != workload.ThroughIstio && getsRequests(from) && slices.Contains(callees(from), s)
 	}
 	if slices.ContainsFunc(*k, isOfSidecar) && slices.ContainsFunc(d.Systems, goesAround) {
 		*k = slices.DeleteFunc(*k, isOfSidecar)

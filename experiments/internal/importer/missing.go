@@ -13,7 +13,12 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-const missingKey = "missing-calls"
+// This file finds and writes gaps. A workload is a deployed program, and its Outside stores are those that the files
+// address but do not define. In a MissingCall, Likely is the probable target, and OfRedundancy means that the target
+// is known but may be less redundant than modelled. Unlike inNoTrace, System.Untraced means that only the system's
+// callers have spans. workload.Subject reduces a name such as orders-db to "orders".
+
+const missingCallsKey = "missing-calls"
 
 // gap is a dependency that may be missing from the scenario. Until the user resolves it, no command reports the
 // design as safe.
@@ -21,10 +26,10 @@ type gap struct {
 	workload.MissingCall
 	caller *callgraph.System // the service whose missing-calls key lists the gap
 	target *callgraph.System // the likely one; may be nil
-	// isUncalled tells that the target is known and the caller is a guess. Otherwise it is the other way round.
-	isUncalled bool
-	isUnread   bool   // the gap is input that was not read, such as a Helm chart
-	command    string // that imports that part; may be ""
+	// isCallerUnknown tells that the target is known and the caller is a guess. Otherwise it is the other way round.
+	isCallerUnknown bool
+	isUnread        bool   // the gap is input that was not read, such as a Helm chart
+	command         string // that imports that part; may be ""
 }
 
 // findGaps records the dependencies that may be missing: systems without a known caller, configured stores that no
@@ -40,13 +45,13 @@ func (m *model) findGaps() {
 			continue
 		}
 		isService := s.Kind == callgraph.Service
-		if isService && !m.untraced[s] {
+		if isService && !m.inNoTrace[s] {
 			m.findUntracedStores(s)
 		}
-		if w.Role == workload.Scheduler && !reached(s) {
+		if w.Role == workload.Scheduler && !getsRequests(s) {
 			continue
 		}
-		hasSpans := !m.untraced[s] && !s.Untraced
+		hasSpans := !m.inNoTrace[s] && !s.Untraced
 		for _, call := range w.MissingCalls {
 			if hasSpans && !call.OfRedundancy {
 				continue
@@ -78,9 +83,9 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 		})
 	}
 	for _, to := range m.configuredCallees(s) {
-		if to.Kind != callgraph.Service && m.untraced[to] && !isTraced(to.Kind) {
+		if to.Kind != callgraph.Service && m.inNoTrace[to] && !isTraced(to.Kind) {
 			call := workload.MissingCall{Name: to.Name, Why: "service " + strconv.Quote(s.Name) + " has its address, but no trace shows a call"}
-			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: to, isUncalled: true})
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: to, isCallerUnknown: true})
 		}
 	}
 	for _, store := range m.workloads[s].Outside {
@@ -95,30 +100,30 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 // probably hard-coded in some service.
 func (m *model) findUncalled() {
 	needed := filter(m.Systems, func(s *callgraph.System) bool {
-		return reached(s) || m.role(s) != workload.Scheduler && !m.role(s).IsAuxiliary() && !m.isCoordinator(s)
+		return getsRequests(s) || m.role(s) != workload.Scheduler && !m.role(s).IsAuxiliary() && !m.isKafkaCoordinator(s)
 	})
-	for _, s := range roots(needed) {
-		hasUsers := s == m.Entries[0].To.System || m.isExposed(s) || m.isPublished(s) || m.corrected.changesLoad(s.Name+loadSuffix)
+	for _, s := range uncalledAmong(needed) {
+		hasUsers := s == m.Entries[0].To.System || m.getsExternalTraffic(s) || m.publishesHostPort(s) || m.corrections.changesLoad(s.Name+loadSuffix)
 		if hasUsers {
 			continue
 		}
 		if caller := m.likelyCaller(s); caller != nil {
 			call := workload.MissingCall{Name: s.Name, Why: "no service has its address"}
-			m.gaps = append(m.gaps, gap{MissingCall: call, caller: caller, target: s, isUncalled: true})
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: caller, target: s, isCallerUnknown: true})
 		}
 	}
 }
 
-// isCoordinator reports whether s is the ZooKeeper ensemble or controller quorum of a Kafka cluster. The Kafka
+// isKafkaCoordinator reports whether s is the ZooKeeper ensemble or controller quorum of a Kafka cluster. The Kafka
 // model includes its own controllers, so s needs no caller.
-func (m *model) isCoordinator(s *callgraph.System) bool {
+func (m *model) isKafkaCoordinator(s *callgraph.System) bool {
 	coordinates := func(s *callgraph.System) bool { return m.workloads[s] != nil && m.workloads[s].IsCoordinator() }
 	hasBrokers := func(other *callgraph.System) bool { return other.Kind == "kafka" && !coordinates(other) }
 	return coordinates(s) && slices.ContainsFunc(m.Systems, hasBrokers)
 }
 
-// backName matches the usual names of backend services.
-var backName = regexp.MustCompile(`api|backend|server`)
+// backendName matches the usual names of backend services.
+var backendName = regexp.MustCompile(`api|backend|server`)
 
 // likelyCaller guesses which service calls a system, or returns nil if there are no services. For a service it
 // always suggests the main entry point, so that the suggestions cannot form a cycle together. For a store it
@@ -129,10 +134,12 @@ func (m *model) likelyCaller(of *callgraph.System) *callgraph.System {
 	}
 	for _, fits := range []func(*callgraph.System) bool{
 		func(s *callgraph.System) bool { return workload.Subject(s.Name) == workload.Subject(of.Name) },
-		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
-		func(s *callgraph.System) bool { return m.role(s) == workload.Server && !frontName.MatchString(s.Name) },
+		func(s *callgraph.System) bool { return backendName.MatchString(s.Name) },
+		func(s *callgraph.System) bool {
+			return m.role(s) == workload.Server && !frontendName.MatchString(s.Name)
+		},
 	} {
-		if found := filter(filter(m.Systems, m.serves), fits); len(found) > 0 {
+		if found := filter(filter(m.Systems, m.servesRequests), fits); len(found) > 0 {
 			return found[0]
 		}
 	}
@@ -162,7 +169,7 @@ func (d *draft) missingCalls(k *mapBuilder, s *callgraph.System) {
 		}
 	}
 	if names != nil {
-		k.set(missingKey, names.node())
+		k.set(missingCallsKey, names.node())
 	}
 }
 
@@ -171,15 +178,15 @@ func (d *draft) missingCalls(k *mapBuilder, s *callgraph.System) {
 // a call to that system or remove it.
 func (d *draft) listMissingCalls(before, after *document.Node) *document.Node {
 	for _, e := range yamledit.Entries(after.Get("systems")) {
-		open := e.Value.Get(missingKey)
+		open := e.Value.Get(missingCallsKey)
 		if open == nil || open.Kind != document.Map {
 			continue
 		}
 		var names []*document.Node
 		for _, entry := range open.Entries {
 			name := entry.Key.Text
-			isUncalled := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isUncalled && g.Name == name })
-			isAnswered := isUncalled && (yamledit.At(after, "systems", name) == nil || callsOf(name, after) > callsOf(name, before))
+			isCallerUnknown := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isCallerUnknown && g.Name == name })
+			isAnswered := isCallerUnknown && (yamledit.At(after, "systems", name) == nil || callsOf(name, after) > callsOf(name, before))
 			if !isAnswered {
 				names = append(names, document.NewText(name))
 			}
@@ -188,7 +195,7 @@ func (d *draft) listMissingCalls(before, after *document.Node) *document.Node {
 		if names != nil {
 			list = document.NewList(names...)
 		}
-		after = yamledit.With(after, []string{"systems", e.Key.Text, missingKey}, list)
+		after = yamledit.With(after, []string{"systems", e.Key.Text, missingCallsKey}, list)
 	}
 	return after
 }
@@ -209,8 +216,8 @@ func hasItem(list *document.Node, text string) bool {
 	return list != nil && slices.ContainsFunc(list.Items, func(item *document.Node) bool { return item.Text == text })
 }
 
-// addUnread records the parts of the files that were not read.
-func (m *model) addUnread(unread []input.Gap) {
+// addUnreadInputGaps records the parts of the files that were not read.
+func (m *model) addUnreadInputGaps(unread []input.Gap) {
 	for _, part := range unread {
 		call := workload.MissingCall{Name: part.Name, Why: strings.TrimSuffix(part.Text, ".")}
 		m.gaps = append(m.gaps, gap{MissingCall: call, caller: m.gapOwner(), isUnread: true, command: part.Command})

@@ -10,25 +10,30 @@ import (
 	"nines/sim/words"
 )
 
-// place writes the machine count of s under key, by site if there are zones, along with its node pool. An
+// This file decides how many machines a system has, and in which zones (`sites` in a scenario). From traces,
+// System.Zones counts the machines by zone, System.Doubt says why the count may be too low, and Untraced means that
+// only the callers have spans. From manifests, Workload.Zones says whether the pods are spread over zones, and
+// ZoneNames lists the zones that are named.
+
+// setMachines writes the machine count of s under key, by site if there are zones, along with its node pool. An
 // uncertain count is marked as a guess. It returns the count, which is at least 1.
-func (d *draft) place(k *mapBuilder, s *callgraph.System, key string) int64 {
+func (d *draft) setMachines(k *mapBuilder, s *callgraph.System, key string) int64 {
 	w, count := d.workloads[s], s.Machines
 	if s.Kind == "sqs" && key == "replicas" { // its provider runs it
 		return 1
 	} else if w != nil {
 		count = w.Machines
 	}
-	if d.assumed[s] != "" && s.Kind == callgraph.Service { // a wrong match must hide no single point of failure
+	if d.uncertainMatch[s] != "" && s.Kind == callgraph.Service { // a wrong match must hide no single point of failure
 		count = min(count, max(1, s.Instances))
 	}
 	n := document.NewText(formatInt(count))
 	switch {
 	case hasUnreplicatedQueue(w):
 		count, n = 1, d.guess("1", "only 1 of "+formatInt(count)+" brokers counts, because the files show no replicated queue")
-	case d.assumed[s] != "":
-		n = d.guess(n.Text, "assumed to be "+d.assumed[s]+" from the manifests")
-	case d.outside[s] != "":
+	case d.uncertainMatch[s] != "":
+		n = d.guess(n.Text, "assumed to be "+d.uncertainMatch[s]+" from the manifests")
+	case d.externalStoreSetting[s] != "":
 		n = d.guess(n.Text, "no file describes it")
 	case w != nil && w.Guesses["machines"] != "":
 		n = d.capacityGuess(n.Text, w.Guesses["machines"])
@@ -48,8 +53,8 @@ func (d *draft) place(k *mapBuilder, s *callgraph.System, key string) int64 {
 	}
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, max(count, 1)))
-		if doubt := d.doubtOfZones(s); doubt != "" && d.comments[n].text == "" {
-			d.comments[n] = comment{doubt, true}
+		if doubt := d.whyZonesAreGuessed(s); doubt != "" && d.comments[n].text == "" {
+			d.comments[n] = comment{text: doubt, guess: true}
 		}
 	}
 	isDefault := n.Text == "1" && s.Kind == callgraph.Service && !d.comments[n].guess && d.poolOf(s) == nil
@@ -97,8 +102,8 @@ func roundRobin(count int64, zones []string) map[string]int64 {
 	return byZone
 }
 
-// doubtOfZones returns why the zones of a system are a guess, or "".
-func (d *draft) doubtOfZones(s *callgraph.System) string {
+// whyZonesAreGuessed returns why the zones of a system are a guess, or "".
+func (d *draft) whyZonesAreGuessed(s *callgraph.System) string {
 	switch w := d.workloads[s]; {
 	case s.Zones != nil || w != nil && (w.Zones || w.ZoneNames != nil):
 		return ""
@@ -159,7 +164,7 @@ func (d *draft) findSites() *document.Node {
 	}
 	n := sites.node()
 	if unnamed {
-		d.comments[n] = comment{"the manifests do not say how many zones there are", true}
+		d.comments[n] = comment{text: "the manifests do not say how many zones there are", guess: true}
 	}
 	return n
 }

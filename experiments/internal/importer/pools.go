@@ -8,6 +8,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file writes node pools: machines that several systems share. System.Zones (from traces) and Pool.Zones (from
+// manifests) count machines by zone, and are nil if unknown. Pool.Spread means that some pods must or should run on
+// different nodes. Pool.Guess says why the node count is a guess.
+
 // pool is a node pool of the scenario.
 type pool struct {
 	*workload.Pool

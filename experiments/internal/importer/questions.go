@@ -12,6 +12,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file words the questions for the user, who answers them with corrections (--with); `~` removes a key. A gap is
+// a dependency that may be missing. Usually its target is unknown. With isCallerUnknown its caller is, with isUnread
+// it stands for input that was not read, and with OfRedundancy only the redundancy is in doubt.
+
 // Question asks the user for something that the input does not show.
 type Question struct {
 	Text    string `json:"text"`
@@ -37,7 +41,9 @@ func (d *draft) isGuess(tree *document.Node, path ...string) bool {
 // gapQuestions returns the questions about unresolved gaps. Gaps that probably have the same answer share one
 // question.
 func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
-	open := slices.DeleteFunc(slices.Clone(d.gaps), func(g gap) bool { return !hasItem(yamledit.At(tree, "systems", g.caller.Name, missingKey), g.Name) })
+	open := slices.DeleteFunc(slices.Clone(d.gaps), func(g gap) bool {
+		return !hasItem(yamledit.At(tree, "systems", g.caller.Name, missingCallsKey), g.Name)
+	})
 	slices.SortStableFunc(open, func(a, b gap) int { return cmp.Compare(a.rank(), b.rank()) })
 	var subjects []string
 	alike := map[string][]gap{}
@@ -61,9 +67,9 @@ func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
 func (g gap) rank() int {
 	return slices.Index([]bool{
 		g.isUnread,
-		g.isUncalled && g.target.Kind != callgraph.Service,
+		g.isCallerUnknown && g.target.Kind != callgraph.Service,
 		g.target == nil && g.Kind != "" && g.Kind != callgraph.Service,
-		g.isUncalled,
+		g.isCallerUnknown,
 		g.target == nil && g.Kind == "",
 		true,
 	}, true)
@@ -72,7 +78,7 @@ func (g gap) rank() int {
 // subject returns a key that is equal for gaps which probably concern the same target.
 func (g gap) subject() string {
 	if g.target != nil {
-		return fmt.Sprint(g.isUncalled, " ", g.target.Name)
+		return fmt.Sprint(g.isCallerUnknown, " ", g.target.Name)
 	}
 	return g.Kind + " " + workload.OutsideName(g.Name)
 }
@@ -83,16 +89,16 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	var callers, closing []string
 	for _, g := range alike {
 		callers = words.Once(callers, g.caller.Name)
-		closing = words.Once(closing, fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name))
+		closing = words.Once(closing, fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingCallsKey, g.Name))
 	}
 	g := alike[0]
 	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(words.Quoted(callers), namesShown), words.Capital(g.Why)
 	switch {
 	case g.isUnread:
 		return Question{Text: "Is this the whole system? " + g.Why + ".", Command: g.command, Advice: "If nothing that requests depend on is missing:", Answer: closing}
-	case g.isUncalled:
+	case g.isCallerUnknown:
 		return d.callerQuestion(alike, tree)
-	case g.target != nil && d.untraced[g.caller]:
+	case g.target != nil && d.inNoTrace[g.caller]:
 		return Question{Text: fmt.Sprintf("%s call %q? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If the guess is right:", Answer: closing}
 	case g.OfRedundancy:
 		return Question{Text: fmt.Sprintf("Can one failure stop %s? %s.", words.Some(words.Quoted(callers), namesShown), why), Advice: "If not:", Answer: closing}
@@ -118,7 +124,7 @@ const namesShown = 3
 func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
 	q.Text = fmt.Sprintf("Which service calls %q? %s.", g.Name, words.Capital(g.Why))
-	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name)
+	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingCallsKey, g.Name)
 	if leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
 		return Question{Text: q.Text, Advice: "If no request needs it:", Answer: []string{closing}}
 	}
@@ -141,13 +147,13 @@ func smallest(kind string) string {
 	if kind == "sqs" {
 		return "{kind: sqs}"
 	}
-	return fmt.Sprintf("{kind: %s, %s: 1}", kind, sizeKey(kind))
+	return fmt.Sprintf("{kind: %s, %s: 1}", kind, machineCountKey(kind))
 }
 
 // callLine returns the correction that adds a call, to the busiest endpoint if there are several.
 func callLine(from *callgraph.System, to, keys string) string {
 	path := "systems." + from.Name
-	if hasEndpoints(from) {
+	if hasNamedEndpoints(from) {
 		path += ".endpoints." + from.Endpoints[0].Name
 	}
 	return path + ".calls." + to + ": " + keys
@@ -173,8 +179,8 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 			continue
 		}
 		i := slices.IndexFunc(d.Systems, func(s *callgraph.System) bool { return s.Name == name })
-		isUndescribed := i >= 0 && kind.Text != callgraph.Service && (d.workloads[d.Systems[i]] == nil || d.outside[d.Systems[i]] != "")
-		switch size := sizeKey(kind.Text); {
+		isUndescribed := i >= 0 && kind.Text != callgraph.Service && (d.workloads[d.Systems[i]] == nil || d.externalStoreSetting[d.Systems[i]] != "")
+		switch size := machineCountKey(kind.Text); {
 		case isUndescribed && d.isGuess(e.Value, size):
 			all = append(all, Question{
 				Text:   fmt.Sprintf("Is %q replicated? No file describes it, so the scenario assumes one machine.", name),
@@ -191,7 +197,7 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 			all = append(all, Question{
 				Text:   fmt.Sprintf("How many nodes does node pool %q have?", name),
 				Advice: "The guess is:",
-				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, unmarked(e.Value.Get(size)))},
+				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, withoutGuessMarks(e.Value.Get(size)))},
 			})
 		}
 	}

@@ -11,6 +11,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file asks about loads, the groups of simulated clients. `open` is a load's request rate. `fulfilled` is the
+// share of its requests that complete, including their asynchronous work.
+
 // loadQuestions asks about guessed request rates and deadlines, and for an availability goal if the scenario has
 // no expectations.
 func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
@@ -22,7 +25,7 @@ func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 		q := Question{Text: ask.text, Advice: "The guess is:"}
 		for _, load := range loads {
 			if path := []string{"load", load, ask.key}; d.isGuess(tree, path...) {
-				q.Answer = append(q.Answer, strings.Join(path, ".")+": "+unmarked(yamledit.At(tree, path...)))
+				q.Answer = append(q.Answer, strings.Join(path, ".")+": "+withoutGuessMarks(yamledit.At(tree, path...)))
 			}
 		}
 		if q.Answer != nil {
@@ -45,10 +48,10 @@ func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
 	reach := map[string]int{}
 	for _, e := range d.entries {
-		isInDoubt := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isUncalled && g.target == e.To.System })
+		isInDoubt := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isCallerUnknown && g.target == e.To.System })
 		if yamledit.At(tree, "load", e.load) != nil && !isInDoubt {
 			behind := map[*callgraph.System]bool{}
-			leadsTo(e.To.System, nil, behind)
+			markReachable(e.To.System, behind)
 			loads, reach[e.load] = words.Once(loads, e.load), len(behind)
 		}
 	}
@@ -56,8 +59,8 @@ func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
 	return loads
 }
 
-// unmarked returns the text of n with each guess(VALUE) replaced by VALUE.
-func unmarked(n *document.Node) string {
+// withoutGuessMarks returns the text of n with each guess(VALUE) replaced by VALUE.
+func withoutGuessMarks(n *document.Node) string {
 	return guessMark.ReplaceAllString(n.String(), "$1")
 }
 

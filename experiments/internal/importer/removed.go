@@ -8,6 +8,9 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
+// This file handles corrections (the user's overrides from --with) that remove a key or a system by setting it to
+// null.
+
 // conditionalKeys lists the keys, besides serviceKeys, that an import writes only for some inputs.
 var conditionalKeys = []string{
 	"failover", "balance", "redispatch", "eject", "service-after", "calls", // of a system
@@ -15,10 +18,10 @@ var conditionalKeys = []string{
 	"keys", // of a load
 }
 
-// withRemovedKeys adds a placeholder for each key that the corrections remove but tree lacks, unless the key looks
-// like a typo. Removing an absent key is an error, so this keeps a correction valid when a later import no longer
-// writes that key.
-func (c correctionList) withRemovedKeys(tree *document.Node) *document.Node {
+// withRemovalPlaceholders adds a placeholder for each key that the corrections remove but tree lacks, unless the key
+// looks like a typo. Removing an absent key is an error, so this keeps a correction valid when a later import no
+// longer writes that key.
+func (c correctionList) withRemovalPlaceholders(tree *document.Node) *document.Node {
 	filled := tree
 	for _, one := range c {
 		if one.isRemoval() && yamledit.At(filled, one.path...) == nil && couldHave(tree, one.path) {
@@ -40,7 +43,7 @@ func couldHave(tree *document.Node, path []string) bool {
 		return true
 	case depth < depthOfKeys || parent.Kind != document.Map:
 		return false
-	case path[depthOfKeys] == missingKey, depth == depthOfKeys && slices.Contains(serviceKeys, key):
+	case path[depthOfKeys] == missingCallsKey, depth == depthOfKeys && slices.Contains(serviceKeys, key):
 		return true
 	case key == "machines": // in a store it is a synonym
 		return yamledit.Spelled(parent.Get("kind")) == callgraph.Service
@@ -56,13 +59,13 @@ func couldHave(tree *document.Node, path []string) bool {
 // dropCallsToRemoved removes the guessed calls and loads that target a system which the corrections remove. The
 // user may not know about these guesses, and they would make the scenario invalid.
 func (m *model) dropCallsToRemoved() {
-	for _, s := range filter(m.Systems, func(s *callgraph.System) bool { return m.untraced[s] && !m.corrected.removes(s.Name) }) {
+	for _, s := range filter(m.Systems, func(s *callgraph.System) bool { return m.inNoTrace[s] && !m.corrections.removes(s.Name) }) {
 		drops := func(to *callgraph.Endpoint) bool {
 			name := to.System.Name
-			if !m.corrected.removes(name) {
+			if !m.corrections.removes(name) {
 				return false
 			}
-			isCallCorrected := m.corrected.touches("systems", s.Name, "calls", name) || m.corrected.touches("systems", s.Name, "groups", name)
+			isCallCorrected := m.corrections.changesPath("systems", s.Name, "calls", name) || m.corrections.changesPath("systems", s.Name, "groups", name)
 			if isCallCorrected {
 				return false
 			}
@@ -73,11 +76,11 @@ func (m *model) dropCallsToRemoved() {
 		e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool { return drops(c.To) })
 		s.Consumers = slices.DeleteFunc(s.Consumers, drops)
 	}
-	m.jobQueues = slices.DeleteFunc(m.jobQueues, func(h jobQueue) bool { return m.corrected.removes(h.worker.Name) })
+	m.jobQueues = slices.DeleteFunc(m.jobQueues, func(h jobQueue) bool { return m.corrections.removes(h.worker.Name) })
 	if len(m.Entries) > 1 && m.Traces == 0 {
 		first := m.Entries[0] // whose load the measures name
 		m.Entries = slices.DeleteFunc(m.Entries, func(e *callgraph.Entry) bool {
-			return e != first && m.corrected.removes(e.To.System.Name) && !m.corrected.namesLoadOf(e.To.System.Name)
+			return e != first && m.corrections.removes(e.To.System.Name) && !m.corrections.namesLoadOf(e.To.System.Name)
 		})
 	}
 }

@@ -9,6 +9,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file writes replication settings. For Kafka, Copies is the replication factor, InSync is min.insync.replicas,
+// OffsetCopies is the replication factor of the offsets topic, and Voters counts the controllers or ZooKeeper
+// servers. Each is 0 if the files do not give it. VotersLeast is 3, the smallest quorum that survives a failure.
+
 // The products of nines are replicated by default. The real ones are not, so a scenario must say what the files show.
 
 // The largest replication factor and number of controllers that the kind log accepts.
@@ -20,9 +24,9 @@ func hasUnreplicatedQueue(w *workload.Workload) bool {
 	return w != nil && w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
 }
 
-// losesPartitions reports whether w is a Kafka cluster in which losing one broker stops writes to that broker's
+// brokerLossStopsWrites reports whether w is a Kafka cluster in which losing one broker stops writes to that broker's
 // topic partitions.
-func losesPartitions(w *workload.Workload) bool {
+func brokerLossStopsWrites(w *workload.Workload) bool {
 	return w.Product == "kafka" && w.Machines > 1 && w.Replication.Copies <= max(1, w.Replication.InSync)
 }
 
@@ -90,7 +94,7 @@ func (d *draft) arbiters(s *callgraph.System, r workload.Replication) *document.
 	}
 	n := d.voters(s, count)
 	if d.zones != nil {
-		d.comments[n] = comment{"an arbiter may share a zone with a replica", true}
+		d.comments[n] = comment{text: "an arbiter may share a zone with a replica", guess: true}
 	}
 	return n
 }

@@ -15,14 +15,19 @@ import (
 	"nines/sim"
 )
 
-// sizeKeys are the keys for the number of machines, where that is not replicas.
-var sizeKeys = map[string]string{callgraph.Service: "machines", "kafka": "brokers", "log": "brokers", "rabbitmq": "machines", "queue": "machines", "memcached": "machines", "node-pool": "machines"}
+// This file writes the entry of each system. An endpoint's Before and After are its self time (its own work, in
+// nanoseconds) before and after its last call, and Waiting is its time spent waiting for calls. Link is the one-way
+// network latency. A workload is the system as deployed: Keys are its scenario keys, and Sign is the evidence for a
+// guessed product. capacityGuess writes guess(VALUE), which other commands warn about.
 
-func sizeKey(kind string) string { return cmp.Or(sizeKeys[kind], "replicas") }
+// machineCountKeys are the keys for the number of machines, where that is not replicas.
+var machineCountKeys = map[string]string{callgraph.Service: "machines", "kafka": "brokers", "log": "brokers", "rabbitmq": "machines", "queue": "machines", "memcached": "machines", "node-pool": "machines"}
 
-// hasEndpoints reports whether s gets an `endpoints` key. A service with a single endpoint has its settings
+func machineCountKey(kind string) string { return cmp.Or(machineCountKeys[kind], "replicas") }
+
+// hasNamedEndpoints reports whether s gets an `endpoints` key. A service with a single endpoint has its settings
 // inline.
-func hasEndpoints(s *callgraph.System) bool {
+func hasNamedEndpoints(s *callgraph.System) bool {
 	return s.Kind == callgraph.Service && len(s.Endpoints) > 1
 }
 
@@ -36,30 +41,30 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	}
 	switch {
 	case kind != s.Kind:
-		k.set("kind", d.explained(kind, "used instead of "+s.Kind+", because several services get each message"))
-	case !reached(s) && d.isCoordinator(s):
-		k.set("kind", d.explained(kind, "unused: the Kafka model has its own controllers"))
-	case !reached(s):
-		k.set("kind", d.explained(kind, "no requests reach it"))
+		k.set("kind", d.withComment(kind, "used instead of "+s.Kind+", because several services get each message"))
+	case !getsRequests(s) && d.isKafkaCoordinator(s):
+		k.set("kind", d.withComment(kind, "unused: the Kafka model has its own controllers"))
+	case !getsRequests(s):
+		k.set("kind", d.withComment(kind, "no requests reach it"))
 	case s.Untraced:
-		k.set("kind", d.explained(kind, "only its callers have spans"))
-	case d.outside[s] != "":
-		k.set("kind", d.guess(kind, "an external host in "+d.outside[s]))
-	case d.untraced[s] && kind != callgraph.Service && d.workloads[s].Sign != "":
+		k.set("kind", d.withComment(kind, "only its callers have spans"))
+	case d.externalStoreSetting[s] != "":
+		k.set("kind", d.guess(kind, "an external host in "+d.externalStoreSetting[s]))
+	case d.inNoTrace[s] && kind != callgraph.Service && d.workloads[s].Sign != "":
 		k.set("kind", d.guess(kind, "inferred from "+d.workloads[s].Sign))
-	case kind == workload.OtherStore || kind == workload.OtherBroker && d.untraced[s]:
+	case kind == workload.OtherStore || kind == workload.OtherBroker && d.inNoTrace[s]:
 		k.set("kind", d.guess(kind, "nines has no model of this product"))
 	default:
 		k.setText("kind", kind)
 	}
-	machines := d.place(&k, s, sizeKey(kind))
+	machines := d.setMachines(&k, s, machineCountKey(kind))
 	switch {
 	case s.Kind == callgraph.Service:
 		d.service(&k, s, machines)
 		d.missingCalls(&k, s)
 	case s.Topic:
-		if sizeKeys[kind] == "brokers" && !d.untraced[s] {
-			k.set("linger", d.explained("0s", "included in the producers' service times"))
+		if machineCountKeys[kind] == "brokers" && !d.inNoTrace[s] {
+			k.set("linger", d.withComment("0s", "included in the producers' service times"))
 		}
 		d.consumers(&k, s, kind)
 	default:
@@ -70,7 +75,8 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.connections(&k, s)
 	}
 	if w := d.workloads[s]; w != nil && w.Product == kind {
-		d.deployment(&k, s, 0, 0)
+		const threads, busyCores = 0, 0 // only services have these
+		d.deployment(&k, s, threads, busyCores)
 		d.replication(&k, s, machines)
 	}
 	return k.node()
@@ -122,7 +128,7 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 	threads := int64(min(roundUp(max(threadsMin, headroom*requests/float64(machines))), threadsMax, concurrencyMax/float64(machines)))
 	hasTracedLimit := s.Threads > 0 && (s.Machines > 0 || machines == 1)
 	switch {
-	case d.untraced[s]:
+	case d.inNoTrace[s]:
 	case hasTracedLimit && threadsInUse(s) < threadUtilisationMax*float64(s.Threads*each*machines):
 		threads = s.Threads * each
 		k.set("threads", d.capacityGuess(formatInt(threads), "latency rose above this concurrency"))
@@ -148,8 +154,8 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 	if pools != nil {
 		k.set("pools", pools.node())
 	}
-	d.choices(k, s)
-	if !hasEndpoints(s) {
+	d.addBranches(k, s)
+	if !hasNamedEndpoints(s) {
 		d.endpoint(k, s.Endpoints[0])
 		return
 	}
@@ -172,11 +178,11 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 	declared := document.NewMap(w.Keys...)
 	for path, reason := range w.Guesses {
 		if n := yamledit.At(declared, strings.Split(path, ".")...); n != nil {
-			d.comments[n] = comment{reason, true}
+			d.comments[n] = comment{text: reason, guess: true}
 		}
 	}
 	for _, e := range w.Keys {
-		if e.Key.Text == "autoscale" && d.assumed[s] != "" { // an uncertain match must not add replicas through the minimum
+		if e.Key.Text == "autoscale" && d.uncertainMatch[s] != "" { // an uncertain match must not add replicas through the minimum
 			e.Value = yamledit.With(e.Value, []string{"min"}, nil)
 		}
 		k.set(e.Key.Text, e.Value)
@@ -187,7 +193,7 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 	}
 	// Self time includes waiting for disks and locks. If it would nearly saturate the cores, it is not all CPU time.
 	switch cores, _ := strconv.ParseFloat(limit.Text, 64); {
-	case d.untraced[s]:
+	case d.inNoTrace[s]:
 	case working > coreUtilisationMax*cores:
 		what := "cores are"
 		if declared.Get("autoscale") != nil {
@@ -198,13 +204,13 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 	case cores > float64(threads):
 		k.set("threads", d.capacityGuess(formatInt(int64(math.Ceil(cores))), "one for each core"))
 	case d.comments[limit].text == "":
-		d.comments[limit] = comment{"all service time counts as CPU time", false}
+		d.comments[limit] = comment{text: "all service time counts as CPU time"}
 	}
 }
 
 // endpoint adds the service times, error rate and calls of e to k.
 func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
-	if d.untraced[e.System] {
+	if d.inNoTrace[e.System] {
 		k.set("service", d.capacityGuess(d.guessTime(e), "not measured by any trace"))
 	} else if !e.Before.IsZero() {
 		k.setText("service", e.Before.String())
@@ -214,12 +220,12 @@ func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	}
 	if len(e.Calls) > 0 {
 		calls := d.calls(e)
-		if k.set("calls", calls); d.untraced[e.System] {
-			d.comments[calls] = comment{"each is called once, in order", true}
+		if k.set("calls", calls); d.inNoTrace[e.System] {
+			d.comments[calls] = comment{text: "each is called once, in order", guess: true}
 		}
 		for _, h := range d.jobQueues {
 			if h.producer == e.System {
-				d.comments[calls.Get(h.worker.Name)] = comment{"models jobs queued in " + strconv.Quote(h.store.Name), true}
+				d.comments[calls.Get(h.worker.Name)] = comment{text: "models jobs queued in " + strconv.Quote(h.store.Name), guess: true}
 			}
 		}
 	}

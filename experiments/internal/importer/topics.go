@@ -8,6 +8,9 @@ import (
 	"nines/experiments/internal/importer/callgraph"
 )
 
+// This file writes the consumers of message brokers. A log is a Kafka-like broker that delivers each message to every
+// consumer group. d.Link is the one-way network latency in nanoseconds.
+
 // consumersMax bounds the machines that a group adds to a scenario.
 const consumersMax = 200
 
@@ -29,7 +32,7 @@ func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 	partitions := int64(1)
 	for _, e := range s.Consumers {
 		var call, calls, group mapBuilder
-		if hasEndpoints(e.System) {
+		if hasNamedEndpoints(e.System) {
 			call.setText("do", e.Name)
 		}
 		calls.set(e.System.Name, call.node())
@@ -44,9 +47,9 @@ func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 		if needed > max(e.System.Machines, 1) {
 			count = d.capacityGuess(formatInt(min(needed, consumersMax)), "enough for the load")
 		}
-		if d.untraced[e.System] { // a single consumer would report the service's single point of failure twice
+		if d.inNoTrace[e.System] { // a single consumer would report the service's single point of failure twice
 			needed = min(max(2, d.workloads[e.System].Machines), consumersMax)
-			count = d.explained(formatInt(needed), fmt.Sprintf("they only fetch messages; failures of %q are modelled separately", e.System.Name))
+			count = d.withComment(formatInt(needed), fmt.Sprintf("they only fetch messages; failures of %q are modelled separately", e.System.Name))
 		}
 		if partitions = max(partitions, e.System.Machines, min(needed, consumersMax)); count.Text != "1" {
 			group.set("consumers", count)
@@ -56,7 +59,7 @@ func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 		}
 		groups.set(groupName(names, e.System.Name), group.node())
 	}
-	if d.untraced[s] && losesPartitions(d.workloads[s]) { // guessed partitions would make a full outage look partial
+	if d.inNoTrace[s] && brokerLossStopsWrites(d.workloads[s]) { // guessed partitions would make a full outage look partial
 		partitions = 1
 	}
 	if partitions > 1 {

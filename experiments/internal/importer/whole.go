@@ -12,6 +12,10 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
+// This file decides whether endpoints may be split. Splitting moves the requests that need a certain dependency to a
+// new endpoint, called a part; Whole returns the original. Corrections are the user's overrides (--with). A gap is an
+// open question that keeps commands from reporting the design as safe.
+
 // infer returns the call graph of the spans. Normally it splits endpoints whose dependencies vary with the caller.
 // It splits none if the corrections were written for an unsplit endpoint, because they would then apply to only
 // some of its requests.
@@ -101,9 +105,9 @@ func callsTo(service string, calls *document.Node) (names []string) {
 	return names
 }
 
-// findUnsplit records a gap for each endpoint that should have been split but was not, because it may hide a
+// addUnsplitGaps records a gap for each endpoint that should have been split but was not, because it may hide a
 // single point of failure.
-func (m *model) findUnsplit() {
+func (m *model) addUnsplitGaps() {
 	for _, u := range m.Unsplit {
 		why := fmt.Sprintf("some kinds of request may always need %q, but the scenario makes that call at random", u.Needed.Name)
 		call := workload.MissingCall{Name: u.Needed.Name, Why: why, OfRedundancy: true}

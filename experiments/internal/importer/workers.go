@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file connects background workers to their source of work. Spread recomputes the request rate of every
+// endpoint. A Topic is a message broker, and a Detached call is one that the caller does not wait for.
+
 // jobQueue records that a producer passes jobs to a worker through a store, as Sidekiq does through Redis. The
 // scenario models this as an asynchronous call from the producer to the worker.
 type jobQueue struct{ producer, store, worker *callgraph.System }
@@ -18,18 +21,18 @@ var producerName = regexp.MustCompile(`producer|publisher|(^|[-_])api($|[-_])`)
 // mayConsume tells whether a service that nobody calls probably gets its work from a broker.
 func (m *model) mayConsume(s *callgraph.System) bool {
 	hasBroker := slices.ContainsFunc(callees(s), func(to *callgraph.System) bool { return to.Topic })
-	isFront := frontName.MatchString(s.Name) || producerName.MatchString(s.Name)
-	return hasBroker && !m.isBacking(s) && (m.role(s) == workload.Worker || m.role(s) == workload.Server && !isFront)
+	isFront := frontendName.MatchString(s.Name) || producerName.MatchString(s.Name)
+	return hasBroker && !m.isThirdPartyServer(s) && (m.role(s) == workload.Worker || m.role(s) == workload.Server && !isFront)
 }
 
-// feedWorkers connects the untraced services that receive no requests, as consumers of a broker or as job workers
-// of a store that is in use. On return, the rates of all endpoints are up to date.
-func (m *model) feedWorkers() {
+// connectIdleWorkers connects the untraced services that receive no requests, as consumers of a broker or as job
+// workers of a store that is in use. On return, the rates of all endpoints are up to date.
+func (m *model) connectIdleWorkers() {
 	for isFed := true; isFed; { // a worker may produce for another
 		m.Spread()
 		isFed = false
-		for _, s := range roots(m.Systems) {
-			isIdleService := m.untraced[s] && s.Kind == callgraph.Service && !reached(s)
+		for _, s := range uncalledAmong(m.Systems) {
+			isIdleService := m.inNoTrace[s] && s.Kind == callgraph.Service && !getsRequests(s)
 			if isIdleService && (m.subscribe(s) || m.addJobQueue(s)) {
 				isFed = true
 			}
@@ -42,7 +45,7 @@ func (m *model) feedWorkers() {
 // cycle.
 func (m *model) subscribe(s *callgraph.System) bool {
 	brokers := filter(callees(s), func(to *callgraph.System) bool {
-		return to.Topic && m.untraced[to] && reached(to) && !m.corrected.touches("systems", s.Name, "calls", to.Name)
+		return to.Topic && m.inNoTrace[to] && getsRequests(to) && !m.corrections.changesPath("systems", s.Name, "calls", to.Name)
 	})
 	if len(brokers) == 0 || !m.mayConsume(s) {
 		return false
@@ -51,7 +54,7 @@ func (m *model) subscribe(s *callgraph.System) bool {
 	e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool {
 		leadsBack := leadsTo(c.To.System, broker, map[*callgraph.System]bool{})
 		if leadsBack && c.To.System != broker {
-			m.circular = append(m.circular, describeCall(s, c.To.System))
+			m.droppedCyclicCalls = append(m.droppedCyclicCalls, describeCall(s, c.To.System))
 		}
 		return leadsBack
 	})
@@ -65,11 +68,11 @@ func (m *model) addJobQueue(worker *callgraph.System) bool {
 	if m.role(worker) != workload.Worker {
 		return false
 	}
-	stores := filter(callees(worker), func(s *callgraph.System) bool { return s.Kind != callgraph.Service && reached(s) })
+	stores := filter(callees(worker), func(s *callgraph.System) bool { return s.Kind != callgraph.Service && getsRequests(s) })
 	slices.SortStableFunc(stores, func(a, b *callgraph.System) int { return spans.CompareBool(a.Kind != "redis", b.Kind != "redis") })
 	for _, store := range stores {
 		producers := filter(m.entriesFirst(), func(s *callgraph.System) bool {
-			mayProduce := m.untraced[s] && reached(s) && m.role(s) == workload.Server && s.Kind == callgraph.Service
+			mayProduce := m.inNoTrace[s] && getsRequests(s) && m.role(s) == workload.Server && s.Kind == callgraph.Service
 			return mayProduce && slices.Contains(callees(s), store) && !leadsTo(worker, s, map[*callgraph.System]bool{})
 		})
 		if len(producers) > 0 {

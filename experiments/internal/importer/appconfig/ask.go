@@ -12,6 +12,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file turns configuration files into questions. Miss records a missing call: a possible dependency that becomes
+// a question for the user. A section is a part of a file that a profile activates, and its owners are the services
+// that may read it.
+
 // Ask adds a missing call for each store that appears only in the application's configuration files. If a file
 // belongs to exactly one workload, the file's addresses of other workloads also become calls. An empty environment
 // means production.
@@ -33,7 +37,7 @@ func Ask(files []File, workloads []workload.Workload, environment string) {
 		for _, f := range byDir[dir] {
 			all = append(all, f.sections()...)
 		}
-		for _, s := range effective(all, deployed(owners...), environment) {
+		for _, s := range effectiveSections(all, deployedValues(owners...), environment) {
 			callees, lacking := known.follow(s.settings)
 			for _, store := range lacking {
 				if !s.isDevelopersCopy(store, workloads) {

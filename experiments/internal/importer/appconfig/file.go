@@ -45,8 +45,8 @@ type section struct {
 
 var notInKey = regexp.MustCompile(`[^a-z0-9]+`)
 
-// keyOf gives spring.datasource.url and SPRING_DATASOURCE_URL one spelling.
-func keyOf(name string) string { return notInKey.ReplaceAllString(strings.ToLower(name), "") }
+// normalizedKey gives spring.datasource.url and SPRING_DATASOURCE_URL one spelling.
+func normalizedKey(name string) string { return notInKey.ReplaceAllString(strings.ToLower(name), "") }
 
 // sections splits a file into sections. The profile comes from the file name, or else from Spring's activation
 // keys.
@@ -148,7 +148,7 @@ func flatten(n *yaml.Node, name, separator string) (all []workload.Setting) {
 			all = append(all, flatten(item, name, separator)...)
 		}
 		if len(all) > 1 && n.Content[0].Kind == yaml.ScalarNode { // such as the members of one cluster
-			return []workload.Setting{{Name: all[0].Name, Value: valuesOf(all)[keyOf(name)]}}
+			return []workload.Setting{{Name: all[0].Name, Value: valuesOf(all)[normalizedKey(name)]}}
 		}
 	}
 	return all

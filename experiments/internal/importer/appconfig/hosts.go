@@ -9,6 +9,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file resolves hosts. Workload.Follow calls a resolver for each address in some settings, and collects
+// unresolved stores in Outside. An address IsOfBackend if it seems to belong to an API or store. Auxiliary roles are
+// load generators, jobs, admin tools and telemetry.
+
 // hosts maps each host name that needs no question to the workloads with that name. The value is nil for the
 // developer's machine, and for external hosts that the deployment already mentions.
 type hosts map[string][]*workload.Workload

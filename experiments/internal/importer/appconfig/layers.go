@@ -11,13 +11,16 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-// values maps normalized keys (see keyOf) to values. Several values of one key are joined by commas.
+// This file applies the precedence of profiles. A section is a part of a file that a profile activates. A stage is
+// the purpose of an environment, such as production, or Unmarked. environments.Means matches a name or its synonym.
+
+// values maps normalized keys (see normalizedKey) to values. Several values of one key are joined by commas.
 type values map[string]string
 
 func valuesOf(settings []workload.Setting) values {
 	lists, all := map[string][]string{}, values{}
 	for _, s := range settings {
-		key := keyOf(s.Name)
+		key := normalizedKey(s.Name)
 		lists[key] = append(lists[key], s.Value)
 	}
 	for key, list := range lists {
@@ -27,15 +30,15 @@ func valuesOf(settings []workload.Setting) values {
 }
 
 func (v values) lookUp(name string) (value string, known bool) {
-	value, known = v[keyOf(name)]
+	value, known = v[normalizedKey(name)]
 	return value, known
 }
 
 var option = regexp.MustCompile(`(?:^|\s)-[-Dd]([\w.:-]+)=(\S*)`)
 
-// deployed returns the values that the deployment passes to workloads in variables, command-line options and
+// deployedValues returns the values that the deployment passes to workloads in variables, command-line options and
 // mounted files.
-func deployed(owners ...*workload.Workload) values {
+func deployedValues(owners ...*workload.Workload) values {
 	var all []workload.Setting
 	for _, w := range owners {
 		for _, s := range w.Settings {
@@ -121,8 +124,8 @@ func position(profile string, active []string) int {
 	return inactive
 }
 
-// effective returns the sections that apply, with their variables expanded and without what is overridden.
-func effective(all []section, given values, environment string) []section {
+// effectiveSections returns the sections that apply, with their variables expanded and without what is overridden.
+func effectiveSections(all []section, given values, environment string) []section {
 	active := activeProfiles(all, given, environment)
 	all = slices.DeleteFunc(all, func(s section) bool { return s.precedence(active) == inactive })
 	slices.Reverse(all) // at equal precedence, the later section wins

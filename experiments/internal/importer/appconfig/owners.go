@@ -11,6 +11,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file guesses which services read a file. Product is the kind of a store or broker, and "" for a service.
+// Auxiliary roles are load generators, jobs, admin tools and telemetry. A stage is the purpose of an environment,
+// such as production, or Unmarked. StemOf removes it from a name.
+
 // asideName matches the directories of tests, of build output, and of programs that serve no request.
 var asideName = regexp.MustCompile(`([._-]t|T)ests?$|^(it|target|build|dist|out|bin|obj|scripts|tools)$|[mM]igrat(or|ions?)$`)
 
@@ -29,7 +33,7 @@ func servicesOf(workloads []workload.Workload) []*workload.Workload {
 		case w.Product != "", w.Role.IsAuxiliary(), w.Role == workload.Scheduler:
 		case !w.IsApplication() || w.Role != workload.Server:
 			others = append(others, w)
-		case deployed(w).profiles() != nil:
+		case deployedValues(w).profiles() != nil:
 			withProfile = append(withProfile, w)
 		default:
 			servers = append(servers, w)
@@ -57,7 +61,7 @@ func ownersOf(f File, services []*workload.Workload) []*workload.Workload {
 func namedAfter(dir string, services []*workload.Workload) (found []*workload.Workload) {
 	for ; dir != "" && found == nil; _, dir, _ = strings.Cut(dir, ".") {
 		isLike := func(name string) bool {
-			return keyOf(name) != "" && (subject(dir) == subject(name) || keyOf(dir) == keyOf(name))
+			return normalizedKey(name) != "" && (subject(dir) == subject(name) || normalizedKey(dir) == normalizedKey(name))
 		}
 		for _, w := range services {
 			image, _, _ := strings.Cut(path.Base(strings.TrimSuffix(w.Image, "/Dockerfile")), ":")
@@ -71,5 +75,5 @@ func namedAfter(dir string, services []*workload.Workload) (found []*workload.Wo
 
 // subject gives Orders.API, OrderService and orders one spelling.
 func subject(name string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(keyOf(cmp.Or(workload.Subject(name), name)), "service"), "s")
+	return strings.TrimSuffix(strings.TrimSuffix(normalizedKey(cmp.Or(workload.Subject(name), name)), "service"), "s")
 }

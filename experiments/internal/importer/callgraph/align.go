@@ -7,6 +7,10 @@ import (
 	"slices"
 )
 
+// This file matches traced calls to call sites, the places in the program that make them. A visit is one traced
+// request or message that a service handled. A run is a series of consecutive or overlapping calls from one visit to
+// one endpoint.
+
 // align assigns call sites to the runs of a visit that skipped some sites, and returns the assigned runs. If a
 // program calls A, B, A and a visit calls A only once, that call could come from either site. For each callee,
 // align tries every subset of its sites. It prefers the subset that matches the usual call order, then one that

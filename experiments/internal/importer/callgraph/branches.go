@@ -7,6 +7,9 @@ import (
 	"slices"
 )
 
+// This file builds the branches of an endpoint. A visit is one traced request or message that a service handled. A
+// call site is a place in the traced program that makes a call.
+
 // branchesExact is how many of the most common patterns of a choice always get their own branch. It is a heuristic
 // that keeps the scenario readable.
 const branchesExact = 16

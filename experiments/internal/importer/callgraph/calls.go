@@ -8,6 +8,10 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// This file infers the order and number of an endpoint's calls. A visit is one traced request or message that a
+// service handled. A run is a series of consecutive or overlapping calls from one visit to one endpoint. A stage is a
+// set of call sites that start together. A Detached call is one that the caller does not wait for.
+
 const (
 	runsMax  = 4         // more runs from one visit to one endpoint are treated as a loop, with one call site
 	timesMax = 1000      // the largest value that a scenario accepts for `times`
@@ -129,7 +133,7 @@ func (s *sequence) assign() {
 			if showsConcurrency {
 				r.site.repeated++
 				r.site.concurrency += float64(r.busy) / float64(r.end-r.start)
-				if r.last > r.firstEnd+clockStep {
+				if r.last > r.firstEnd+clockResolution {
 					r.site.limited++
 				}
 			}
@@ -294,7 +298,7 @@ func (a *callSite) calls(c Call, visits int) []Call {
 	countVaries := math.Abs(mean-float64(c.Times)) > countErrorMax*mean || quantile(counts, 0.9) > countSpreadMax*quantile(counts, 0.1)
 	if countVaries {
 		c.Times = counts[0]
-		return append([]Call{c.repeated(parallel)}, extraCalls(c, counts, visits, parallel)...)
+		return append([]Call{c.withParallel(parallel)}, extraCalls(c, counts, visits, parallel)...)
 	}
 	workers := int64(math.Ceil(concurrency))
 	hasFewWorkers := parallel && workers <= workersMax && c.Times >= 2*workers
@@ -308,7 +312,7 @@ func (a *callSite) calls(c Call, visits int) []Call {
 		all[0].Workers = workers
 		return all
 	}
-	return []Call{c.repeated(parallel)}
+	return []Call{c.withParallel(parallel)}
 }
 
 // steadyMomentRatio is the ratio E[X²]/E[X]² below which a count is treated as nearly constant. It is a heuristic.
@@ -328,7 +332,7 @@ func extraCalls(c Call, counts []int64, visits int, parallel bool) (all []Call) 
 	if squares < steadyMomentRatio*sum*sum/some || len(counts) < shapeSamplesMin {
 		c.Times = int64(math.Ceil(sum / some))
 		c.Chance = sum / float64(c.Times) / float64(visits)
-		return []Call{c.repeated(parallel)}
+		return []Call{c.withParallel(parallel)}
 	}
 	const digits = 5 // limits the number of extra calls
 	unit := 1 + most>>digits
@@ -338,14 +342,14 @@ func extraCalls(c Call, counts []int64, visits int, parallel bool) (all []Call) 
 			c.Chance += float64(min((n-least+unit/2)/unit, 1<<digits-1)>>bit&1) / float64(visits)
 		}
 		if c.Chance > 0 {
-			all = append(all, c.repeated(parallel))
+			all = append(all, c.withParallel(parallel))
 		}
 	}
 	return all
 }
 
-// repeated returns c with Times capped at timesMax. It marks c as parallel only if c is repeated and awaited.
-func (c Call) repeated(parallel bool) Call {
+// withParallel returns c with Times capped at timesMax. It marks c as parallel only if c is repeated and awaited.
+func (c Call) withParallel(parallel bool) Call {
 	c.Times, c.Parallel = min(c.Times, timesMax), parallel && c.Times > 1 && !c.Detached
 	return c
 }

@@ -5,6 +5,10 @@ import (
 	"slices"
 )
 
+// This file finds correlated calls. A visit is one traced request or message that a service handled. A call site is a
+// place in the traced program that makes a call. A Choice is a set of code paths of which each request takes one. A
+// need gives the share of an endpoint's requests that depend on one system.
+
 // Heuristic effect sizes, below which calls are treated as independent.
 const (
 	correlationMin = 0.1   // how much one call must change the probability of another
@@ -34,7 +38,7 @@ func (e *Endpoint) findChoices(order []*callSite, visits int, needs []need) {
 				if !e.requires(to) {
 					return 0
 				}
-				return n.modelled(to)
+				return n.modelledShare(to)
 			})
 		}
 		g.joinNeeding(func(*Endpoint) float64 { return 1 }) // detects "one of many callees", where no single pair is clearly correlated

@@ -12,11 +12,15 @@ import (
 	"nines/sim/words"
 )
 
+// This file groups routes into endpoints. A visit is one traced request or message that a service handled. It is a
+// fragment if it lacks its server span or is a health check. A label is an operation as a span names it, such as GET
+// /cart. Names.Take reserves a unique name.
+
 // routeKey identifies an operation of a system, as the spans name it.
 type routeKey struct {
 	system *System
 	label
-	again int // 1 for a re-entrant request, which has the same route among its callers; otherwise 0
+	reentrant int // 1 for a re-entrant request, which has the same route among its callers; otherwise 0
 }
 
 // route holds what is known about the requests for one routeKey.
@@ -29,7 +33,7 @@ type route struct {
 
 // compareRoutes puts the busiest first, and leaves no tie.
 func compareRoutes(a, b *route) int {
-	return cmp.Or(cmp.Compare(b.visits, a.visits), cmp.Compare(a.text, b.text), cmp.Compare(a.method, b.method), cmp.Compare(a.again, b.again),
+	return cmp.Or(cmp.Compare(b.visits, a.visits), cmp.Compare(a.text, b.text), cmp.Compare(a.method, b.method), cmp.Compare(a.reentrant, b.reentrant),
 		spans.CompareBool(a.path, b.path), spans.CompareBool(a.message, b.message), cmp.Compare(a.system.Name, b.system.Name), cmp.Compare(a.system.Kind, b.system.Kind))
 }
 
@@ -39,10 +43,10 @@ const callersSearched = 100
 // route returns the route for a request to s, and creates it if needed. A re-entrant request gets a separate
 // route, so that the endpoint does not call itself in the scenario.
 func (in *inference) route(s *System, requested label, caller *visit) *route {
-	key := routeKey{s, requested, 0}
+	key := routeKey{system: s, label: requested}
 	for n := 0; caller != nil && n < callersSearched; caller, n = caller.caller, n+1 {
 		if caller.route.system == s && caller.route.label == requested {
-			key.again = 1
+			key.reentrant = 1
 		}
 	}
 	if in.routes[key] == nil {
@@ -71,7 +75,7 @@ func (in *inference) makeEndpoints() {
 			s.Aliases = words.Once(s.Aliases, s.Name)
 			slices.Sort(s.Aliases)
 			short, _, _ := strings.Cut(s.Name, ".")
-			isHostName := s.Kind != Service && !s.Topic || s.private
+			isHostName := s.Kind != Service && !s.Topic || s.isClusterHost
 			if isHostName && shorts[short] == 1 {
 				s.Name, s.Aliases = short, words.Once(s.Aliases, short)
 			}
@@ -86,7 +90,7 @@ func (in *inference) makeEndpoints() {
 	}
 	for _, s := range in.Systems {
 		for _, e := range s.Endpoints {
-			if slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.partial }) {
+			if slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.isIncomplete }) {
 				e.dropPartialVisits()
 			}
 		}
@@ -122,11 +126,11 @@ func (e *Endpoint) dropPartialVisits() {
 	seen := map[*System]bool{}
 	for _, v := range e.visits {
 		for _, c := range v.calls {
-			seen[c.to.system] = seen[c.to.system] || !v.partial
+			seen[c.to.system] = seen[c.to.system] || !v.isIncomplete
 		}
 	}
 	e.visits = slices.DeleteFunc(e.visits, func(v *visit) bool {
-		return v.partial && !slices.ContainsFunc(v.calls, func(c call) bool { return !seen[c.to.system] })
+		return v.isIncomplete && !slices.ContainsFunc(v.calls, func(c call) bool { return !seen[c.to.system] })
 	})
 }
 
@@ -179,7 +183,7 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 		}
 		set := strings.Join(slices.Sorted(slices.Values(callees[key])), " ")
 		if s.Kind != Service {
-			set = strconv.FormatBool(writes(r.text))
+			set = strconv.FormatBool(isWriteOperation(r.text))
 		} else if sets[set] == nil && len(sets) >= EndpointsMax {
 			set = "*"
 		}
@@ -200,7 +204,7 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 // the HTTP method decides, except for gRPC, where every call is a POST.
 func (k routeKey) isWrite(first *route) bool {
 	if k.system.Kind != Service {
-		return writes(first.text)
+		return isWriteOperation(first.text)
 	}
 	rpc := !k.path || strings.Contains(strings.Split(k.text, "/")[0], ".")
 	return !rpc && slices.Contains([]string{"POST", "PUT", "PATCH", "DELETE"}, k.method)
@@ -215,8 +219,8 @@ func (k routeKey) preferredNames() []string {
 		name = strings.TrimSuffix(cmp.Or(method, "request")+"-"+name, "-")
 	}
 	switch {
-	case k.again > 0:
-		return []string{routeKey{k.system, k.label, 0}.preferredNames()[0] + "-again"}
+	case k.reentrant > 0:
+		return []string{routeKey{system: k.system, label: k.label}.preferredNames()[0] + "-again"}
 	case k.message:
 		return []string{"on-" + name}
 	case method != "" && method != "get":
@@ -253,7 +257,7 @@ func variableParts(routes []*route) func(label) string {
 			}
 		}
 		for part, n := range visits {
-			if last := part[0][strings.LastIndexByte(part[0], '/')+1:]; n < rare && !filler.MatchString(last) {
+			if last := part[0][strings.LastIndexByte(part[0], '/')+1:]; n < rare && !uninformativeSegment.MatchString(last) {
 				rareAfter[part[0]]++
 				variable[part[0]] = rareAfter[part[0]] > values
 			}

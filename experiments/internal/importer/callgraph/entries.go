@@ -10,6 +10,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file finds where external requests enter. A visit is one traced request or message that a service handled. An
+// arrival is a visit without a traced caller, and its weight is the number of real requests that it represents under
+// sampling. A fragment lacks its server span.
+
 const (
 	// ownPeriodTracesMin is how many traces a system needs to define its own period. It is a heuristic.
 	ownPeriodTracesMin = 20
@@ -66,8 +70,9 @@ const unevenSamplingRatio = 2
 // noteLoadCaveats tells the user what may distort the inferred load: health checks, uneven sampling and untraced
 // producers.
 func (in *inference) noteLoadCaveats() {
-	if paths := slices.Sorted(maps.Keys(in.probes)); paths != nil {
-		in.note("Requests for %s are treated as health checks or metrics scrapes, and are not counted as load.", words.Some(paths, 6))
+	if paths := slices.Sorted(maps.Keys(in.healthCheckPaths)); paths != nil {
+		const pathsShown = 6
+		in.note("Requests for %s are treated as health checks or metrics scrapes, and are not counted as load.", words.Some(paths, pathsShown))
 	}
 	low, high := math.Inf(1), 0.0
 	for _, s := range in.shares {
@@ -76,8 +81,8 @@ func (in *inference) noteLoadCaveats() {
 	if high > unevenSamplingRatio*low {
 		in.note("Some requests are sampled more often than others. Request rates are corrected for this, but the call probabilities and times of downstream services are not.")
 	}
-	if in.thinned > 0 {
-		in.note("%s excluded, to correct for oversampling relative to other requests of the same type.", words.Count(in.thinned, "trace")+words.Agree(in.thinned, " is", " are"))
+	if in.oversampledDropped > 0 {
+		in.note("%s excluded, to correct for oversampling relative to other requests of the same type.", words.Count(in.oversampledDropped, "trace")+words.Agree(in.oversampledDropped, " is", " are"))
 	}
 	for _, e := range in.Entries {
 		for _, s := range in.Systems {
@@ -95,7 +100,7 @@ func (in *inference) noteLoadCaveats() {
 // messages that it published itself, its re-entrant endpoint is chosen, so that the scenario has no infinite loop.
 func (in *inference) subscribe() {
 	all := slices.SortedFunc(maps.Keys(in.subscriptions), func(a, b subscription) int {
-		return cmp.Or(cmp.Compare(b.route.again, a.route.again), compareRoutes(a.route, b.route), cmp.Compare(a.topic.Name, b.topic.Name))
+		return cmp.Or(cmp.Compare(b.route.reentrant, a.route.reentrant), compareRoutes(a.route, b.route), cmp.Compare(a.topic.Name, b.topic.Name))
 	})
 	for _, s := range all {
 		if !slices.ContainsFunc(s.topic.Consumers, func(e *Endpoint) bool { return e.System == s.route.system }) {
@@ -125,7 +130,7 @@ func (in *inference) externalArrivals() (loads []arrival) {
 			if fetched[a.topic] == nil {
 				fetched[a.topic] = map[*Endpoint]int{}
 			}
-			if !a.partial {
+			if !a.isIncomplete {
 				fetched[a.topic][a.route.endpoint]++
 			}
 		case a.orphan:
@@ -143,7 +148,7 @@ func (in *inference) externalArrivals() (loads []arrival) {
 			// Each consumer gets every message, so only the messages of the busiest consumer are counted.
 			busiest := slices.MaxFunc(a.topic.Consumers, func(x, y *Endpoint) int { return cmp.Compare(fetched[a.topic][x], fetched[a.topic][y]) })
 			isCountedElsewhere := called[a.topic] > 0 || a.route.endpoint != busiest
-			isOnlyPoll := a.partial && fetched[a.topic][busiest] > 0
+			isOnlyPoll := a.isIncomplete && fetched[a.topic][busiest] > 0
 			if isCountedElsewhere || isOnlyPoll {
 				continue
 			}
@@ -156,10 +161,11 @@ func (in *inference) externalArrivals() (loads []arrival) {
 		loads = append(loads, a)
 	}
 	if left > 0 {
-		in.note("%s no parent in the files, and %s not counted as load.", have(left, "span"), words.Agree(left, "is", "are"))
+		in.note("%s no parent in the files, and %s not counted as load.", countWithHave(left, "span"), words.Agree(left, "is", "are"))
 	}
 	if slices.Sort(outside); outside != nil {
-		in.note("Most requests to %s have a parent span that is not in the files. They count as external traffic.", words.Some(words.Quoted(outside), 3))
+		const namesShown = 3
+		in.note("Most requests to %s have a parent span that is not in the files. They count as external traffic.", words.Some(words.Quoted(outside), namesShown))
 	}
 	return loads
 }
@@ -208,14 +214,14 @@ func entryOf(to *Endpoint, arrivals []arrival, perSecond float64) *Entry {
 	var latencies []time.Duration
 	scaled := 0
 	for _, a := range arrivals {
-		if e.Rate += a.weight * perSecond; a.scaled {
+		if e.Rate += a.weight * perSecond; a.hasSamplingRate {
 			scaled++
 		}
 		switch {
 		case to.System.Topic:
 		case a.failed:
 			e.Errors += 1 / float64(len(arrivals))
-		case !a.partial:
+		case !a.isIncomplete:
 			latencies = append(latencies, time.Duration(a.duration()))
 		}
 	}

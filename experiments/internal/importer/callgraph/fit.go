@@ -44,7 +44,7 @@ const (
 	scaleParts        = 100  // an error below 1/100 of the end-to-end latency is always accepted
 	componentsMax     = 3    // in a mixture
 	mixtureErrorRatio = 0.7  // another component must reduce the error to less than this fraction
-	remainderMin      = 0.05 // fitBeyond ignores a remainder up to this fraction of the mean
+	remainderMin      = 0.05 // fitMinusOverhead ignores a remainder up to this fraction of the mean
 	sigmaMin          = 0.02 // a narrower lognormal is written as a constant
 )
 
@@ -171,9 +171,9 @@ func fit(samples []float64, scale float64) Times {
 	return best
 }
 
-// fitBeyond fits the samples and then scales the distribution so that its mean is lower by added. That is time
+// fitMinusOverhead fits the samples and then scales the distribution so that its mean is lower by added. That is time
 // which the simulation adds anyway, such as a network round trip.
-func fitBeyond(samples []float64, added, scale float64) Times {
+func fitMinusOverhead(samples []float64, added, scale float64) Times {
 	t := fit(samples, scale)
 	share := 1 - added/t.Mean()
 	if !(share > remainderMin) {
@@ -289,10 +289,10 @@ func mixture(points []float64, count int) Times {
 	return Times{lognormal, parts}
 }
 
-// halved converts a distribution of round-trip times to one-way latencies: the sum of two draws approximates t.
+// oneWay converts a distribution of round-trip times to one-way latencies: the sum of two draws approximates t.
 // The first, fastest component gets half its mean and variance. A slower component is treated as a delay of only
 // one of the two messages, so it gets half its weight.
-func (t Times) halved() Times {
+func (t Times) oneWay() Times {
 	if t.IsZero() {
 		return t
 	}

@@ -12,6 +12,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file defines the graph and the steps that infer it. A visit is one traced request or message that a service
+// handled. A route is the operation that it requested. Self time excludes waiting for calls. An endpoint is split if
+// its dependencies vary with the caller.
+
 // Limits on what is imported.
 const (
 	SystemsMax   = 500    // services, stores and topics
@@ -61,10 +65,10 @@ type System struct {
 	Topic     bool
 	Consumers []*Endpoint // of a topic
 
-	id        identity
-	anonymous bool     // its name is the default of a tracer
-	private   bool     // its name is that of a host in a cluster
-	routes    []*route // caches the traced routes, the busiest first
+	id             identity
+	hasDefaultName bool     // its name is the default of a tracer
+	isClusterHost  bool     // its name is that of a host in a cluster
+	routes         []*route // caches the traced routes, the busiest first
 }
 
 // Endpoint is one operation of a system, such as an HTTP route, an RPC method or a database verb.
@@ -79,11 +83,11 @@ type Endpoint struct {
 	Latency, Waiting time.Duration // the mean time of a request, and the part in which it waits for calls
 	Rate             float64       // requests a second, from the entries and the calls on the way
 
-	visits  []*visit
-	refused int                  // how many calls to it failed without a failed server span
-	policy  map[*Endpoint]Policy // see policyOf
-	demand  *demand              // nil until it is needed
-	origin  *Endpoint            // from which it was split
+	visits             []*visit
+	clientOnlyFailures int                  // how many calls to it failed without a failed server span
+	policy             map[*Endpoint]Policy // see policyOf
+	demand             *demand              // nil until it is needed
+	origin             *Endpoint            // from which it was split
 }
 
 // Call is a step of an endpoint.
@@ -127,23 +131,23 @@ type Entry struct {
 // inference holds what is known on the way from spans to a Graph.
 type inference struct {
 	Graph
-	systems    map[identity]*System
-	services   map[*spans.Process]*System
-	routes     map[routeKey]*route
-	sends      map[spans.Ref]*spans.Operation // the publish operations that span links refer to
-	shares     map[rootKey]*sampling          // the sampling probability of each request type
-	namespaces map[string]string              // by service name; severalNamespaces if there is more than one
-	probes     map[string]bool                // the paths of the health checks that were excluded
-	thinned    int                            // how many oversampled traces weigh has dropped
-	servers    map[string]bool                // the services that have server spans
+	systems            map[identity]*System
+	services           map[*spans.Process]*System
+	routes             map[routeKey]*route
+	sends              map[spans.Ref]*spans.Operation // the publish operations that span links refer to
+	shares             map[rootKey]*sampling          // the sampling probability of each request type
+	namespaces         map[string]string              // by service name; severalNamespaces if there is more than one
+	healthCheckPaths   map[string]bool                // the paths of the health checks that were excluded
+	oversampledDropped int                            // how many oversampled traces requestsRepresented has dropped
+	servers            map[string]bool                // the services that have server spans
 
-	visits        []*visit
-	arrivals      []arrival
-	needs         []need // one for each system
-	subscriptions map[subscription]bool
-	uneven        bool // Link fits only the fastest calls, and longer round trips add to the callee's self time
-	unanswered    int  // how many client spans have no identifiable target
-	err           error
+	visits                []*visit
+	arrivals              []arrival
+	needs                 []need // one for each system
+	subscriptions         map[subscription]bool
+	latencyVariesByCallee bool // Link fits only the fastest calls, and longer round trips add to the callee's self time
+	unresolvedCalls       int  // how many client spans have no identifiable target
+	err                   error
 }
 
 // Infer returns the graph of spans that are in the order of spans.Set.Spans.
@@ -157,21 +161,21 @@ func InferWhole(all []spans.Span) (*Graph, error) { return infer(all, 0) }
 func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	in := &inference{systems: map[identity]*System{}, services: map[*spans.Process]*System{}, routes: map[routeKey]*route{}}
 	in.subscriptions = map[subscription]bool{}
-	in.probes = map[string]bool{}
-	in.survey(all)
+	in.healthCheckPaths = map[string]bool{}
+	in.collectCrossTraceFacts(all)
 	var t tree
 	for trace := range spans.Traces(all) {
 		if err := t.build(trace, in.service); err != nil {
 			return nil, err
 		}
-		if weight := in.weigh(&t); weight > 0 {
+		if weight := in.requestsRepresented(&t); weight > 0 {
 			in.walk(&t, weight)
 		}
 		if in.Traces++; in.err != nil {
 			return nil, in.err
 		}
 	}
-	if in.resolve(); in.err != nil {
+	if in.resolveUnknownCallees(); in.err != nil {
 		return nil, in.err
 	} else if len(in.visits) == 0 {
 		return nil, errors.New("no span shows a service handling a request or message")
@@ -179,7 +183,7 @@ func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	in.dropFragments()
 	in.makeEndpoints()
 	in.findEntries()
-	in.countRefusals()
+	in.countClientOnlyFailures()
 	for _, e := range in.endpoints() {
 		e.policy = e.policies()
 		e.countErrors()
@@ -206,7 +210,7 @@ func (in *inference) describe(s *System) {
 	in.countMachines(s)
 	for _, e := range s.Endpoints {
 		e.findCalls(in.needs)
-		if e.perMessage() {
+		if e.divideAmongMessages() {
 			in.note("Service %q handles messages in batches. The scenario divides service and query times among the messages, but each message makes every call of its batch, so downstream services may get too many calls.", s.Name)
 		}
 		if slices.ContainsFunc(e.Calls, func(c Call) bool { return c.Times == timesMax }) {

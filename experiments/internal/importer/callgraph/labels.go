@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// This file names operations. A node is a span in its trace tree. A visit is one traced request or message that a
+// service handled.
+
 // label is the operation that a span names, such as GET /cart.
 type label struct {
 	method, text string
@@ -59,8 +62,9 @@ func labelOfOperation(o *spans.Operation) (label, int) {
 	return label{method: o.Method, text: o.Name}, rankSpanName
 }
 
-// filler matches the parts of a path that tell nothing: a prefix, a version, an ID, or the service of an RPC.
-var filler = regexp.MustCompile(`^((.*[-_])?api|v\d+|\{id\}|\*.*|.*\.[A-Z].*|)$`)
+// uninformativeSegment matches the parts of a path that tell nothing: a prefix, a version, an ID, or the service of
+// an RPC.
+var uninformativeSegment = regexp.MustCompile(`^((.*[-_])?api|v\d+|\{id\}|\*.*|.*\.[A-Z].*|)$`)
 
 // These match secrets and SQL statements, which must not leak into endpoint names.
 var (
@@ -75,13 +79,13 @@ var (
 	likeProbe = regexp.MustCompile(`(?i)^([-_]/?|(actuator|api|q)/(v\d/)?)?(live|alive|up|status|ping|metrics|prometheus)/?$`)
 )
 
-// isProbe reports whether the visit is a health check or a metrics scrape: a read-only request for a well-known
+// isHealthCheck reports whether the visit is a health check or a metrics scrape: a read-only request for a well-known
 // path. An ambiguous path such as /status counts only if the visit makes no calls.
-func (v *visit) isProbe() bool {
+func (v *visit) isHealthCheck() bool {
 	l := v.route.label
 	reads := l.method == "" || l.method == "GET" || l.method == "HEAD"
 	changes := slices.ContainsFunc(v.calls, func(c call) bool {
-		return c.to != nil && c.to.system.Kind != Service && (c.to.system.Topic || writes(c.to.text))
+		return c.to != nil && c.to.system.Kind != Service && (c.to.system.Topic || isWriteOperation(c.to.text))
 	})
 	isPathOrRPC := l.path || strings.Contains(l.text, ".")
 	mayBeProbe := reads && !changes && isPathOrRPC
@@ -98,7 +102,7 @@ func (l label) name() string {
 	if l.message {
 		_, text, _ = strings.Cut(text, "-") // after the broker
 	}
-	parts := slices.DeleteFunc(strings.Split(strings.ReplaceAll(text, "::", "/"), "/"), filler.MatchString)
+	parts := slices.DeleteFunc(strings.Split(strings.ReplaceAll(text, "::", "/"), "/"), uninformativeSegment.MatchString)
 	if i := slices.IndexFunc(parts, credential.MatchString); i >= 0 && l.path {
 		parts = parts[:i]
 	} else if i := slices.IndexFunc(parts, beforeCredential.MatchString); i >= 0 && l.path {

@@ -8,6 +8,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file counts the machines of a service. A visit is one traced request or message that a service handled.
+// System.Doubt tells the user why the count may be too low.
+
 // sighting is the period in which an instance handled traced requests, and where it ran.
 type sighting struct {
 	from, to   int64
@@ -46,7 +49,7 @@ func (in *inference) countMachines(s *System) {
 			hosts[host] = max(hosts[host], l.zone)
 		}
 	}
-	if len(hosts) > 1 && s.anonymous {
+	if len(hosts) > 1 && s.hasDefaultName {
 		s.Machines, s.Instances, s.Doubt = 1, int64(count), "its instances may be different programs"
 		in.note("%q is the default name of a service, so its %d instances may be different programs. They count as one machine. Give each program a service.name.", s.Name, count)
 		return

@@ -6,10 +6,14 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// This file handles producer and consumer spans. A node is a span in its trace tree. A visit is one traced request or
+// message that a service handled. An arrival is a visit without a traced caller, which counts as external load. A
+// route is an operation of a system.
+
 // send records the producer span n as one call from v to the topic per message, and creates the consumers' visits.
 // Of nested producer spans, only the innermost counts.
 func (in *inference) send(v *visit, n *node) {
-	if slices.ContainsFunc(n.children, func(c *node) bool { return c.system == n.system && c.sends() }) {
+	if slices.ContainsFunc(n.children, func(c *node) bool { return c.system == n.system && c.sendsMessage() }) {
 		in.addChildren(v, n)
 		return
 	}
@@ -18,11 +22,14 @@ func (in *inference) send(v *visit, n *node) {
 		v.calls = append(v.calls, callOf(n, in.route(topic, label{}, nil)))
 	}
 	for _, c := range n.children {
-		if c.consumes() || c.system != n.system {
-			in.consume(c, topic, v, 0)
+		if c.consumesMessage() || c.system != n.system {
+			in.consume(c, topic, v, notAnArrival)
 		}
 	}
 }
+
+// notAnArrival is the weight of a message whose producer is in the same trace, so that it adds no external load.
+const notAnArrival = 0
 
 // consume creates the visits for the consumer span n, and returns their topic. If topic is nil, it is inferred
 // from the span. weight is the sampling weight of the trace if the span has no parent, and otherwise 0.
@@ -31,9 +38,9 @@ func (in *inference) consume(n *node, topic *System, producer *visit, weight flo
 		topic = in.linkedTopic(n)
 	}
 	switch {
-	case slices.ContainsFunc(n.children, (*node).consumes):
+	case slices.ContainsFunc(n.children, (*node).consumesMessage):
 		for _, c := range n.children {
-			if c.consumes() {
+			if c.consumesMessage() {
 				in.consume(c, topic, producer, weight)
 			}
 		}
@@ -60,7 +67,7 @@ func (in *inference) handle(work []*node, fetch *node, topic *System, producer *
 		work = []*node{{Span: &instant, system: fetch.system, children: work}}
 	}
 	v := in.addVisit(work, producer, label{text: topic.Name, message: true})
-	v.partial, v.batch = v.partial || idle, max(1, int64(fetch.Batch), int64(len(fetch.Links)))
+	v.isIncomplete, v.batch = v.isIncomplete || idle, max(1, int64(fetch.Batch), int64(len(fetch.Links)))
 	in.subscriptions[subscription{topic, v.route}] = true
 	in.route(topic, label{}, nil) // a topic has its one route even without a producer
 	if weight > 0 {
@@ -92,10 +99,10 @@ func (e *Endpoint) batch() float64 {
 // batchMin is the mean batch size below which batching is ignored. It is a heuristic.
 const batchMin = 1.05
 
-// perMessage converts the calls of a batch consumer to calls per message, and reports whether e handles batches. A
-// call made once per batch is kept for every message, because every message depends on it. If that call is a
-// query, its time is divided among the messages.
-func (e *Endpoint) perMessage() bool {
+// divideAmongMessages converts the calls of a batch consumer to calls per message, and reports whether e handles
+// batches. A call made once per batch is kept for every message, because every message depends on it. If that call is
+// a query, its time is divided among the messages.
+func (e *Endpoint) divideAmongMessages() bool {
 	batch := e.batch()
 	if batch < batchMin {
 		return false
@@ -119,9 +126,9 @@ func (c Call) withMean(count float64) []Call {
 	c.Times, c.Workers, c.share = max(1, int64(count*(1+rounding))), 0, min(1, count)
 	rest := count - float64(c.Times)
 	if rest <= rounding*count {
-		return []Call{c.repeated(c.Parallel)}
+		return []Call{c.withParallel(c.Parallel)}
 	}
 	extra := c
 	extra.Times, extra.Chance, extra.Together = 1, rest*c.Chance, c.Parallel
-	return []Call{c.repeated(c.Parallel), extra.repeated(false)}
+	return []Call{c.withParallel(c.Parallel), extra.withParallel(false)}
 }

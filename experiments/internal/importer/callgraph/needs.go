@@ -7,6 +7,9 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
+// This file measures how much an endpoint depends on a system. A visit is one traced request or message that a
+// service handled.
+
 // use records which visits of an endpoint call the endpoint to.
 type use struct {
 	to     *Endpoint
@@ -51,14 +54,14 @@ func (e *Endpoint) findDemand() *demand {
 // need computes the share of each endpoint's requests that depend on one system, directly or transitively.
 type need struct {
 	system *System
-	shares map[*Endpoint]float64 // caches the results of modelled
+	shares map[*Endpoint]float64 // caches the results of modelledShare
 }
 
 func newNeed(s *System) need { return need{s, map[*Endpoint]float64{}} }
 
-// modelled returns the share of e's requests that would depend on the system in a simulation, where each endpoint
+// modelledShare returns the share of e's requests that would depend on the system in a simulation, where each endpoint
 // draws its calls independently of its caller.
-func (n need) modelled(e *Endpoint) float64 {
+func (n need) modelledShare(e *Endpoint) float64 {
 	if e.System == n.system {
 		return 1
 	}
@@ -69,23 +72,25 @@ func (n need) modelled(e *Endpoint) float64 {
 		e.demand = e.findDemand()
 	}
 	n.shares[e] = 0 // stops the recursion if the calls form a cycle
-	n.shares[e] = shareNeeding(e.demand.uses, e.demand.visits, n.modelled)
+	n.shares[e] = shareNeeding(e.demand.uses, e.demand.visits, n.modelledShare)
 	return n.shares[e]
 }
 
-// varies tells whether only some requests of an endpoint need the system.
-func (n need) varies(e *Endpoint) bool { return 0 < n.modelled(e) && n.modelled(e) < 1 }
+// isSometimesNeeded tells whether only some requests of an endpoint need the system.
+func (n need) isSometimesNeeded(e *Endpoint) bool {
+	return 0 < n.modelledShare(e) && n.modelledShare(e) < 1
+}
 
-// traced returns 1 if visit v of endpoint e actually depended on the system, and 0 if not. Where spans are missing
+// tracedShare returns 1 if visit v of endpoint e actually depended on the system, and 0 if not. Where spans are missing
 // it uses the modelled share, so the result can be a fraction.
-func (n need) traced(e *Endpoint, v *visit) float64 {
-	if v == nil || !n.varies(e) {
-		return n.modelled(e)
+func (n need) tracedShare(e *Endpoint, v *visit) float64 {
+	if v == nil || !n.isSometimesNeeded(e) {
+		return n.modelledShare(e)
 	}
 	spared := 1.0
 	for _, c := range v.calls {
 		if to := c.to.endpoint; e.requires(to) {
-			spared *= 1 - n.traced(to, c.callee)
+			spared *= 1 - n.tracedShare(to, c.callee)
 		}
 	}
 	return 1 - spared

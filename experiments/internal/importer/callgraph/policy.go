@@ -7,13 +7,16 @@ import (
 	"time"
 )
 
-// clockStep is how far times in one process may be off, because some libraries round them to milliseconds.
-const clockStep = int64(time.Millisecond)
+// This file infers timeouts, retries and fallbacks. A visit is one traced request or message that a service handled.
+// A Detached call is one that the caller does not wait for. A Steady backoff has no jitter.
+
+// clockResolution is how far times in one process may be off, because some libraries round them to milliseconds.
+const clockResolution = int64(time.Millisecond)
 
 // overlap reports whether two calls were in flight together for longer than rounded timestamps could explain.
 func overlap(aStart, aEnd, bStart, bEnd int64) bool {
 	shared := min(aEnd, bEnd) - max(aStart, bStart)
-	return shared > 0 && shared > min(clockStep, min(aEnd-aStart, bEnd-bStart)/4)
+	return shared > 0 && shared > min(clockResolution, min(aEnd-aStart, bEnd-bStart)/4)
 }
 
 // evidence holds the observations from which the Policy for one caller and callee is inferred.
@@ -39,12 +42,12 @@ func (v *visit) foldRetries(evidenceFor func(*Endpoint) *evidence) {
 	for _, c := range v.calls {
 		to := c.to.endpoint
 		seen, at := evidenceFor(to), open{index: len(folded)}
-		if c.timedOut && !v.abandoned {
+		if c.timedOut && !v.callerTimedOut {
 			seen.timeouts = append(seen.timeouts, c.end-c.start)
 		} else if !c.failed {
 			seen.successes = append(seen.successes, c.end-c.start)
 		}
-		if waiting := failed[to]; len(waiting) > 0 && folded[waiting[0].index].end <= c.start+clockStep/10 {
+		if waiting := failed[to]; len(waiting) > 0 && folded[waiting[0].index].end <= c.start+clockResolution/10 {
 			at, failed[to] = waiting[0], waiting[1:]
 			if at.retries++; at.retries == 1 {
 				seen.pauses = append(seen.pauses, max(0, c.start-folded[at.index].end))
@@ -136,7 +139,7 @@ func (e *Endpoint) fallbacksOf(to *Endpoint) (all []*Endpoint) {
 		later := map[*Endpoint]bool{to: true}
 		visits[failed]++
 		for _, c := range v.calls[first:] {
-			if other := c.to.endpoint; !later[other] && c.start >= v.calls[first].end-clockStep/10 {
+			if other := c.to.endpoint; !later[other] && c.start >= v.calls[first].end-clockResolution/10 {
 				later[other], next[failed][other] = true, next[failed][other]+1
 			}
 		}
@@ -173,16 +176,16 @@ func (e *Endpoint) policies() map[*Endpoint]Policy {
 		v.foldRetries(evidenceFor)
 		for _, c := range v.calls {
 			seen := evidenceFor(c.to.endpoint)
-			visitSucceeded := !v.failed && !v.declined
+			visitSucceeded := !v.failed && !v.returned4xx
 			if c.failed && visitSucceeded {
 				seen.tolerated++
-			} else if c.failed && !v.abandoned {
+			} else if c.failed && !v.callerTimedOut {
 				seen.fatal++
 			}
-			if !v.failed && !v.partial {
+			if !v.failed && !v.isIncomplete {
 				seen.calls++
-				endsAfterVisit := c.end > v.end+clockStep && !c.failed
-				if c.follows || endsAfterVisit {
+				endsAfterVisit := c.end > v.end+clockResolution && !c.failed
+				if c.notAwaited || endsAfterVisit {
 					seen.outlived++
 				}
 			}
@@ -218,14 +221,14 @@ func (e *Endpoint) countErrors() {
 		p := e.policyOf(c.to.endpoint)
 		return c.failed && !p.Optional && !p.Detached
 	}
-	failures := e.refused
+	failures := e.clientOnlyFailures
 	for _, v := range e.visits {
-		failedByItself := v.failed && !v.abandoned && !slices.ContainsFunc(v.calls, isFatal)
+		failedByItself := v.failed && !v.callerTimedOut && !slices.ContainsFunc(v.calls, isFatal)
 		if failedByItself {
 			failures++
 		}
 	}
-	e.Errors = float64(failures) / float64(max(1, len(e.visits)+e.refused))
+	e.Errors = float64(failures) / float64(max(1, len(e.visits)+e.clientOnlyFailures))
 }
 
 const (
@@ -271,7 +274,7 @@ func (seen *evidence) policy() Policy {
 	// The timeouts agree if their p70 is within 10% of their p30.
 	agree := len(seen.timeouts) >= timeoutSamplesMin && 10*quantile(seen.timeouts, 0.7) <= 11*quantile(seen.timeouts, 0.3)
 	boundsSuccesses := longer == 0 || agree && slowSuccessOneIn*longer <= len(seen.successes)
-	isPlausible := limit >= clockStep && limit <= int64(24*time.Hour)
+	isPlausible := limit >= clockResolution && limit <= int64(24*time.Hour)
 	if isPlausible && boundsSuccesses {
 		p.Timeout = time.Duration(math.Round(Round(float64(limit), timeoutRounding)))
 	}

@@ -2,6 +2,9 @@ package callgraph
 
 import "slices"
 
+// This file groups repeated calls: A A B A are three runs. A visit is one traced request or message that a service
+// handled. A Detached call is one that the caller does not wait for. Times are in nanoseconds.
+
 // nearby is how many earlier calls runsOf examines for each call. The limit keeps its running time linear.
 const nearby = 64
 
@@ -31,16 +34,22 @@ func (s *sequence) runsOf(v *visit) (runs []run) {
 	latest := map[*Endpoint]int{} // in runs
 	extendsRun := func(i int) bool {
 		j, ok := latest[calls[i].to]
-		return ok && !slices.ContainsFunc(calls[max(0, i-nearby):i], func(other run) bool { return other.separates(runs[j], calls[i]) })
+		cameBetween := func(other run) bool { return other.separates(runs[j], calls[i]) }
+		return ok && !slices.ContainsFunc(calls[max(0, i-nearby):i], cameBetween)
 	}
 	for i, c := range calls {
 		joins := extendsRun(i)
 		// Check two calls on either side: starting together with a new run marks a new stage of the program.
 		for k := max(0, i-2); joins && k < min(len(calls), i+3); k++ {
 			other, before := calls[k], runs[latest[c.to]]
-			isNew := k < i && runs[latest[other.to]].start == other.start || k > i && !extendsRun(k)
-			together := other.start >= before.end && max(other.start-c.start, c.start-other.start) <= clockStep && overlap(c.start, c.end, other.start, other.end)
-			joins = other.to == c.to || c.start < before.end || !together || !isNew
+			openedRun := k < i && runs[latest[other.to]].start == other.start
+			willOpenRun := k > i && !extendsRun(k)
+			startGap := max(other.start-c.start, c.start-other.start)
+			startTogether := startGap <= clockResolution && overlap(c.start, c.end, other.start, other.end)
+			bothFollowRun := c.start >= before.end && other.start >= before.end
+			opensOtherRun := other.to != c.to && (openedRun || willOpenRun)
+			startsNewStage := bothFollowRun && startTogether && opensOtherRun
+			joins = !startsNewStage
 		}
 		if joins {
 			runs[latest[c.to]].add(c)
@@ -54,13 +63,14 @@ func (s *sequence) runsOf(v *visit) (runs []run) {
 // separates reports whether the visit waited for the call r between the run before and the call next, which both
 // go to one endpoint. If so, next starts a new run.
 func (r run) separates(before, next run) bool {
-	isConcurrent := next.start < before.end-clockStep || overlap(before.start, before.end, next.start, next.end) ||
-		overlap(r.start, r.end, next.start, next.end)
+	nextOverlapsRun := next.start < before.end-clockResolution || overlap(before.start, before.end, next.start, next.end)
+	isConcurrent := nextOverlapsRun || overlap(r.start, r.end, next.start, next.end)
 	if r.to == next.to || isConcurrent {
 		return false
 	}
 	followsRun := r.start > before.last && !overlap(before.start, before.end, r.start, r.end)
-	return r.end > before.end+clockStep || followsRun
+	outlastsRun := r.end > before.end+clockResolution
+	return outlastsRun || followsRun
 }
 
 func (r *run) add(other run) {

@@ -53,10 +53,10 @@ func (in *inference) surveySampling(all []spans.Span) {
 // oversampledRatio is the multiple of the usual probability from which a trace is oversampled. It is a heuristic.
 const oversampledRatio = 1.5
 
-// weigh returns how many requests a trace represents, or 0 if the trace must be dropped. A sampler that prefers
-// failed or slow requests would bias error rates and latencies, so oversampled traces are deterministically
+// requestsRepresented returns how many requests a trace represents, or 0 if the trace must be dropped. A sampler that
+// prefers failed or slow requests would bias error rates and latencies, so oversampled traces are deterministically
 // downsampled to the usual probability.
-func (in *inference) weigh(t *tree) float64 {
+func (in *inference) requestsRepresented(t *tree) float64 {
 	if t.sampled == 0 {
 		return 1
 	}
@@ -71,7 +71,7 @@ func (in *inference) weigh(t *tree) float64 {
 		s.credit = map[float32]float64{}
 	}
 	if s.credit[t.sampled] += float64(s.usual / t.sampled); s.credit[t.sampled] < 0.5 {
-		in.thinned++
+		in.oversampledDropped++
 		return 0
 	}
 	s.credit[t.sampled]--

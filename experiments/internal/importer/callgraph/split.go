@@ -8,6 +8,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file splits endpoints. A visit is one traced request or message that a service handled. A need gives the share
+// of an endpoint's requests that depend on one system, as traced and as a simulation would model it. An endpoint's
+// demand lists the required calls (uses) of its successful visits.
+
 // Heuristics for deciding when to split. The shares are fractions of an entry point's requests.
 const (
 	criticalShareMin = 0.8  // a system is critical if at least this share depends on it
@@ -40,16 +44,16 @@ func (in *inference) splitEndpoints(endpointsMax int) {
 // from the traced share. Such a model also combines calls that no real request makes together, which inflates tail
 // latency.
 func (n need) misjudges(e *Endpoint) bool {
-	if !n.varies(e) || !slices.ContainsFunc(e.demand.uses, func(u use) bool { return n.varies(u.to) }) {
+	if !n.isSometimesNeeded(e) || !slices.ContainsFunc(e.demand.uses, func(u use) bool { return n.isSometimesNeeded(u.to) }) {
 		return false
 	}
 	var needing float64
 	for _, v := range e.visits {
 		if !v.failed {
-			needing += n.traced(e, v)
+			needing += n.tracedShare(e, v)
 		}
 	}
-	traced, drawn := needing/float64(e.demand.visits), n.modelled(e)
+	traced, drawn := needing/float64(e.demand.visits), n.modelledShare(e)
 	tolerated := otherErrorMax
 	if max(traced, drawn) >= criticalShareMin {
 		tolerated = criticalErrorMax
@@ -64,7 +68,7 @@ func (n need) misjudges(e *Endpoint) bool {
 // addVarying adds to found the endpoints downstream of e at which only some requests depend on the system.
 func (n need) addVarying(e *Endpoint, found map[*Endpoint]bool) {
 	for _, u := range e.demand.uses {
-		if !found[u.to] && n.varies(u.to) {
+		if !found[u.to] && n.isSometimesNeeded(u.to) {
 			found[u.to] = true
 			n.addVarying(u.to, found)
 		}
@@ -79,7 +83,7 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 		if !mixed[e] {
 			continue
 		}
-		needing := slices.DeleteFunc(slices.Clone(e.visits), func(v *visit) bool { return v.caller == nil || n.traced(e, v) < 0.5 })
+		needing := slices.DeleteFunc(slices.Clone(e.visits), func(v *visit) bool { return v.caller == nil || n.tracedShare(e, v) < 0.5 })
 		if len(needing) == 0 || len(needing) == len(e.visits) {
 			continue
 		}

@@ -9,6 +9,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file identifies the service, store or topic of a span. A node is a span in its trace tree, and a route is an
+// operation of a system. "primary" is the generic kind for an unrecognized store.
+
 // products maps the database names used in traces to products of nines.
 var products = map[string]string{
 	"postgres": "postgres", "postgresql": "postgres", "mysql": "mysql", "mariadb": "mysql",
@@ -20,8 +23,8 @@ var products = map[string]string{
 // brokers maps the messaging system names used in traces to products. Any other broker gets the kind queue.
 var brokers = map[string]string{"kafka": "kafka", "rabbitmq": "rabbitmq", "amqp": "rabbitmq", "aws_sqs": "sqs", "aws.sqs": "sqs", "sqs": "sqs", "amazonsqs": "sqs"}
 
-// embedded are databases that run in the caller's process, so their time counts as its self time.
-var embedded = []string{"sqlite", "sqlite3", "h2", "h2database", "hsqldb", "derby"}
+// embeddedDatabases are databases that run in the caller's process, so their time counts as its self time.
+var embeddedDatabases = []string{"sqlite", "sqlite3", "h2", "h2database", "hsqldb", "derby"}
 
 // writeVerbs lists the words and prefixes that mark a store operation as a write.
 var writeVerbs = strings.Fields(`insert update upsert delete del unlink replace merge create drop alter truncate commit put save store
@@ -61,7 +64,7 @@ func (in *inference) service(s *spans.Span) *System {
 	}
 	service := in.system(Service, name)
 	if in.services[s.Process] == nil {
-		service.anonymous = s.Process.IsUnnamed()
+		service.hasDefaultName = s.Process.IsUnnamed()
 		service.Namespace = max(service.Namespace, s.Process.Namespace)
 		if s.Process.Workload != "" && len(service.Aliases) < aliasesMax {
 			service.Aliases = words.Once(service.Aliases, s.Process.Workload)
@@ -94,7 +97,7 @@ func (in *inference) storeOf(n *node) *route {
 	isNonHTTPClient := n.is(spans.Client) && o.Method == "" && o.Route == ""
 	isBareLeaf := n.children == nil && o.Peer == "" && o.Method == "" && !n.is(spans.Internal) && n.parent != nil
 	switch {
-	case n.is(spans.Server), slices.Contains(embedded, o.Store), isTracedService:
+	case n.is(spans.Server), slices.Contains(embeddedDatabases, o.Store), isTracedService:
 		return nil
 	case o.Store != "":
 		kind := cmp.Or(products[o.Store], productOf(host), "primary")
@@ -119,8 +122,8 @@ func (in *inference) operation(kind, store string, n *node) *route {
 	return in.route(in.system(kind, store), label{text: cmp.Or(n.Operation.Verb, n.Operation.Name)}, nil)
 }
 
-// writes tells whether the name of an operation says that it changes something.
-func writes(operation string) bool {
+// isWriteOperation tells whether the name of an operation says that it changes something.
+func isWriteOperation(operation string) bool {
 	return slices.ContainsFunc(wordsOf(operation), func(word string) bool {
 		return slices.ContainsFunc(writeVerbs, func(change string) bool {
 			return word == change || strings.HasPrefix(word, change) && strings.EqualFold(word, operation) && !strings.HasPrefix(word, "select")

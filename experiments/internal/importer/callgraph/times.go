@@ -9,6 +9,10 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
+// This file fits distributions to traced times, in nanoseconds. A visit is one traced request or message that a
+// service handled. Its self time excludes waiting for calls. A Detached call is one that the caller does not wait
+// for. Hidden trips are the network round trips of calls without a client span, which look like self time.
+
 const (
 	// latencyParts makes an error matter only above 1/20 of the end-to-end latency. It is a heuristic.
 	latencyParts = 20
@@ -26,8 +30,8 @@ func (in *inference) fitLink() {
 		var trips []float64
 		for _, e := range s.Endpoints {
 			for _, v := range e.visits {
-				if v.trip > 0 {
-					trips = append(trips, float64(v.trip))
+				if v.roundTrip > 0 {
+					trips = append(trips, float64(v.roundTrip))
 				}
 			}
 		}
@@ -46,15 +50,15 @@ func (in *inference) fitLink() {
 	for _, e := range in.Entries {
 		requests += float64(e.Requests)
 	}
-	if in.uneven = requests > 0 && off > max(requests*in.scale()/latencyParts, mean*float64(len(all))/roundTripParts); in.uneven {
+	if in.latencyVariesByCallee = requests > 0 && off > max(requests*in.scale()/latencyParts, mean*float64(len(all))/roundTripParts); in.latencyVariesByCallee {
 		all = nearest
 	}
 	if all != nil { // the round trips of calls without a client span must fit within the caller's self time
 		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.scale()/latencyParts {
-			all, in.uneven = tightest, true
+			all, in.latencyVariesByCallee = tightest, true
 		}
 	}
-	in.Link = fit(all, in.scale()).halved()
+	in.Link = fit(all, in.scale()).oneWay()
 }
 
 // scale returns the median latency of the busiest entry point. Errors that are small relative to it are ignored.
@@ -83,7 +87,7 @@ func (in *inference) fitTimes(s *System) {
 			}
 		}
 		const selfTimeParts = 5 // heuristic: less than a fifth is not worth a separate key
-		isAfterNegligible := sumAfter < sum/selfTimeParts || sumAfter < float64(len(after))*float64(clockStep)
+		isAfterNegligible := sumAfter < sum/selfTimeParts || sumAfter < float64(len(after))*float64(clockResolution)
 		if isAfterNegligible {
 			e.Before = fit(whole, in.scale())
 		} else {
@@ -117,13 +121,13 @@ func (in *inference) selfTimes(e *Endpoint) []timing {
 			}
 		}
 		e.Waiting += time.Duration(waited / float64(max(1, v.batch)) / float64(len(e.visits)))
-		if v.outside {
+		if v.timedByClient {
 			waited += in.roundTrip()
-		} else if in.uneven && v.trip > 0 {
-			waited -= max(0, float64(v.trip)-in.roundTrip())
+		} else if in.latencyVariesByCallee && v.roundTrip > 0 {
+			waited -= max(0, float64(v.roundTrip)-in.roundTrip())
 		}
 		// A failure may have ended the work early, so most failed visits are not used as samples.
-		usable := !v.failed || !someSucceed || v.abandoned && v.calls == nil && !v.outside
+		usable := !v.failed || !someSucceed || v.callerTimedOut && v.calls == nil && !v.timedByClient
 		one := timing{start: v.start, end: v.end, after: float64(v.end - last), usable: usable}
 		if one.time = max(0, float64(v.duration())-waited-one.after); v.process != nil {
 			one.instance = v.process.Instance
@@ -186,7 +190,7 @@ func (in *inference) fitQueries(s *System) {
 					times = append(times, one.time*cmp.Or(c.share, 1))
 				}
 			}
-			c.Query = fitBeyond(times, in.roundTrip(), in.scale())
+			c.Query = fitMinusOverhead(times, in.roundTrip(), in.scale())
 		}
 	}
 }

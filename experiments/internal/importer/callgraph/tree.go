@@ -142,13 +142,13 @@ func (t *tree) link() {
 
 func (n *node) is(kind spans.Kind) bool { return n.Operation.Kind == kind }
 
-// sends tells whether the span hands a message to a broker.
-func (n *node) sends() bool {
+// sendsMessage tells whether the span hands a message to a broker.
+func (n *node) sendsMessage() bool {
 	return n.Operation.Step == spans.Send || n.is(spans.Producer) && n.Operation.Step == spans.NoStep
 }
 
-// consumes tells whether the span fetches or handles a message.
-func (n *node) consumes() bool {
+// consumesMessage tells whether the span fetches or handles a message.
+func (n *node) consumesMessage() bool {
 	step := n.Operation.Step
 	return step == spans.Receive || step == spans.Handle || n.is(spans.Consumer) && step == spans.NoStep
 }
@@ -162,7 +162,7 @@ func (n *node) isCalleeOf(parent *node) bool {
 // as a span around a retry loop.
 func (n *node) wrapsCalls() bool {
 	return slices.ContainsFunc(n.children, func(c *node) bool {
-		return c.system == n.system && !c.isCalleeOf(n) && (c.is(spans.Client) || c.sends() || c.hasCallee() || c.wrapsCalls())
+		return c.system == n.system && !c.isCalleeOf(n) && (c.is(spans.Client) || c.sendsMessage() || c.hasCallee() || c.wrapsCalls())
 	})
 }
 

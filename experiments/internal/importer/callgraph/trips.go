@@ -8,6 +8,9 @@ import (
 	"gonum.org/v1/gonum/stat"
 )
 
+// This file corrects for calls without a client span. A visit is one traced request or message that a service
+// handled. Its self time excludes waiting for calls. A Detached call is one that the caller does not wait for.
+
 // LinkGuessed is the one-way network latency, in nanoseconds, assumed if no call has both a client and a server
 // span.
 const LinkGuessed = 100e3
@@ -55,7 +58,7 @@ func (in *inference) tightestTrips(trip float64) (tightest []float64, excess flo
 	for _, e := range in.endpoints() {
 		var rooms, counts []float64
 		for _, v := range e.visits {
-			if v.failed || v.partial || !slices.ContainsFunc(v.calls, call.lacksClient) {
+			if v.failed || v.isIncomplete || !slices.ContainsFunc(v.calls, call.lacksClient) {
 				continue
 			}
 			if trips, own := e.hiddenTrips(v); trips > 0 && own > 0 {

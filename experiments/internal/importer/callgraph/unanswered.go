@@ -11,10 +11,14 @@ import (
 	"nines/sim/words"
 )
 
-// resolve infers the target of each call that has no server span, because the trace is incomplete or the callee is
-// not instrumented. It uses the target of the same call in other traces if that is unique, and otherwise the peer
-// host name. Calls that remain unresolved are removed.
-func (in *inference) resolve() {
+// This file handles calls without a server span. A visit is one traced request or message that a service handled. A
+// route is an operation of a system, and a label is its name in a span. An Untraced system appears only in its
+// callers' spans.
+
+// resolveUnknownCallees infers the target of each call that has no server span, because the trace is incomplete or
+// the callee is not instrumented. It uses the target of the same call in other traces if that is unique, and
+// otherwise the peer host name. Calls that remain unresolved are removed.
+func (in *inference) resolveUnknownCallees() {
 	type clientCall struct {
 		by        *route
 		operation *spans.Operation
@@ -47,12 +51,14 @@ func (in *inference) resolve() {
 		}
 		v.calls = slices.DeleteFunc(v.calls, func(c call) bool { return c.to == nil })
 	}
-	if in.unanswered > 0 {
-		in.note("%s neither a server span nor the name of another host, so the time counts as the caller's service time.", have(in.unanswered, "call"))
+	if in.unresolvedCalls > 0 {
+		in.note("%s neither a server span nor the name of another host, so the time counts as the caller's service time.", countWithHave(in.unresolvedCalls, "call"))
 	}
 }
 
-func have(n int, thing string) string { return words.Count(n, thing) + words.Agree(n, " has", " have") }
+func countWithHave(n int, thing string) string {
+	return words.Count(n, thing) + words.Agree(n, " has", " have")
+}
 
 // publicDomain matches what follows the first dot of a host if that is no namespace.
 var publicDomain = regexp.MustCompile(`\.|^(com|org|net|app|cloud|[a-z]{2})$`)
@@ -71,8 +77,8 @@ func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route
 	}
 	namesNoOtherHost := host == "" || short == "localhost" || callee == v.route.system
 	if namesNoOtherHost {
-		if !slices.Contains(embedded, c.operation.Store) {
-			in.unanswered++
+		if !slices.Contains(embeddedDatabases, c.operation.Store) {
+			in.unresolvedCalls++
 		}
 		return nil
 	}
@@ -83,13 +89,13 @@ func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route
 	}
 	if callee == nil {
 		callee, requested = in.system(Service, host), label{}
-		callee.Untraced, callee.private = true, len(host) < len(c.operation.Peer)
+		callee.Untraced, callee.isClusterHost = true, len(host) < len(c.operation.Peer)
 	} else if likely := in.likeliest(callee, requested); likely != nil {
 		return likely
 	}
 	to := in.route(callee, requested, v)
 	c.failedAtClient = false
-	in.visits = append(in.visits, &visit{route: to, start: c.start, end: c.end, failed: c.failed, abandoned: c.timedOut, outside: true, partial: !callee.Untraced})
+	in.visits = append(in.visits, &visit{route: to, start: c.start, end: c.end, failed: c.failed, callerTimedOut: c.timedOut, timedByClient: true, isIncomplete: !callee.Untraced})
 	return to
 }
 
@@ -99,7 +105,7 @@ const routesSearched = 100
 // likeliest returns the traced route of callee that matches the label of a client span. Without a match, it
 // returns nil if the label is an HTTP path, and otherwise the busiest route.
 func (in *inference) likeliest(callee *System, requested label) *route {
-	if same := in.routes[routeKey{callee, requested, 0}]; requested.path && same != nil && same.visits > 0 {
+	if same := in.routes[routeKey{system: callee, label: requested}]; requested.path && same != nil && same.visits > 0 {
 		return same
 	}
 	if callee.routes == nil {
@@ -115,13 +121,13 @@ func (in *inference) likeliest(callee *System, requested label) *route {
 	return callee.routes[0]
 }
 
-// countRefusals counts, for each endpoint, the failures that only its clients recorded, such as refused
+// countClientOnlyFailures counts, for each endpoint, the failures that only its clients recorded, such as refused
 // connections.
-func (in *inference) countRefusals() {
+func (in *inference) countClientOnlyFailures() {
 	for _, v := range in.visits {
 		for _, c := range v.calls {
-			if c.failedAtClient && !v.abandoned {
-				c.to.endpoint.refused++
+			if c.failedAtClient && !v.callerTimedOut {
+				c.to.endpoint.clientOnlyFailures++
 			}
 		}
 	}

@@ -6,6 +6,10 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// This file turns a trace into visits and calls. A node is a span in its trace tree, and the tops are the nodes
+// without a parent. A route is an operation of a system, and a label is its name in a span. A Settle span
+// acknowledges a message, and Follows marks a span that its parent does not wait for.
+
 // visit is one request or message that a service handled, with the calls that it made to handle it.
 type visit struct {
 	route      *route
@@ -14,37 +18,37 @@ type visit struct {
 	calls      []call
 	caller     *visit
 	batch      int64 // the number of messages handled together; 0 means 1
-	trip       int64 // the network round trip: the client span's duration minus the visit's; 0 if unknown
+	roundTrip  int64 // the network round trip: the client span's duration minus the visit's; 0 if unknown
 
-	failed    bool
-	declined  bool // it responded with a 4xx status that is not a failure
-	abandoned bool // its caller had stopped waiting, so its failure is not its own
-	partial   bool // its data is incomplete, so complete visits are preferred
-	fragment  bool // its server span is missing, or it is a health check; see dropFragments
-	outside   bool // its times come from the client span, so they include the network
+	failed         bool
+	returned4xx    bool // it responded with a 4xx status that is not a failure
+	callerTimedOut bool // its caller had stopped waiting, so its failure is not its own
+	isIncomplete   bool // its data is incomplete, so complete visits are preferred
+	fragment       bool // its server span is missing, or it is a health check; see dropFragments
+	timedByClient  bool // its times come from the client span, so they include the network
 }
 
 func (v *visit) duration() int64 { return v.end - v.start }
 
 // call is one attempt, until foldRetries joins the attempts of a call.
 type call struct {
-	to         *route           // nil: the server's span is missing, and resolve has not run
+	to         *route           // nil: the server's span is missing, and resolveUnknownCallees has not run
 	operation  *spans.Operation // of the client's span
 	callee     *visit           // nil: it has no span
 	start, end int64            // on the caller's clock
 
 	failed, timedOut bool
 	failedAtClient   bool // it has failed, but no server's span says so
-	follows          bool // the spans say that nobody waits for it
+	notAwaited       bool // the spans say that nobody waits for it
 }
 
 // arrival is a visit that no traced call has led to.
 type arrival struct {
 	*visit
-	weight float64 // the requests that it stands for
-	orphan bool    // its parent is missing
-	scaled bool    // its trace says how it was sampled
-	topic  *System // from which it came, if it is a message
+	weight          float64 // the requests that it stands for
+	orphan          bool    // its parent is missing
+	hasSamplingRate bool    // its trace says how it was sampled
+	topic           *System // from which it came, if it is a message
 }
 
 // subscription says that a route handles the messages of a topic.
@@ -62,31 +66,31 @@ func (in *inference) walk(t *tree, weight float64) {
 	earlier := len(in.arrivals)
 	for _, top := range t.tops {
 		orphan := t.orphans[top]
-		fetch := slices.IndexFunc(top.children, (*node).consumes)
-		hasPoll := fetch >= 0 && !top.is(spans.Server) && !top.sends()
+		fetch := slices.IndexFunc(top.children, (*node).consumesMessage)
+		hasPoll := fetch >= 0 && !top.is(spans.Server) && !top.sendsMessage()
 		isPollLoop := hasPoll && top.children[fetch].system == top.system && top.children[fetch].children == nil
 		switch {
-		case top.consumes():
+		case top.consumesMessage():
 			in.consume(top, nil, nil, weight)
 		case isPollLoop:
 			// The span is one iteration of a consumer's loop. The wait for the message is not service time.
 			n := top.children[fetch]
 			v := in.handle(slices.Delete(top.children, fetch, fetch+1), n, nil, nil, weight)
-			v.start, v.end, v.partial = min(n.End, top.End), top.End, false
+			v.start, v.end, v.isIncomplete = min(n.End, top.End), top.End, false
 		default:
 			v := in.addVisit([]*node{top}, nil, labelOf(top))
 			v.fragment = orphan && !top.is(spans.Server) && !top.is(spans.Unspecified)
-			v.partial = v.partial || v.fragment
-			if v.isProbe() { // counting health checks as user requests would overstate availability
+			v.isIncomplete = v.isIncomplete || v.fragment
+			if v.isHealthCheck() { // counting health checks as user requests would overstate availability
 				v.fragment = true
-				in.probes["/"+v.route.text] = true
+				in.healthCheckPaths["/"+v.route.text] = true
 				continue
 			}
 			in.arrivals = append(in.arrivals, arrival{visit: v, weight: weight, orphan: orphan})
 		}
 	}
 	for i := earlier; i < len(in.arrivals); i++ {
-		in.arrivals[i].scaled = t.sampled > 0
+		in.arrivals[i].hasSamplingRate = t.sampled > 0
 	}
 }
 
@@ -97,8 +101,8 @@ func (in *inference) addVisit(tops []*node, caller *visit, requested label) *vis
 	v := &visit{route: in.route(first.system, requested, caller), process: first.Process, start: first.Start, end: first.End, caller: caller}
 	in.visits = append(in.visits, v)
 	for _, n := range tops {
-		v.end, v.failed, v.partial = max(v.end, n.End), v.failed || n.Failed, v.partial || n.End == 0
-		if v.declined = v.declined || n.Declined; n.consumes() {
+		v.end, v.failed, v.isIncomplete = max(v.end, n.End), v.failed || n.Failed, v.isIncomplete || n.End == 0
+		if v.returned4xx = v.returned4xx || n.Declined; n.consumesMessage() {
 			in.addChildren(v, n)
 		} else {
 			in.addSpan(v, n)
@@ -115,9 +119,9 @@ func (in *inference) addSpan(v *visit, n *node) {
 	actsAsClient := n.is(spans.Unspecified) && len(n.children) == 1 && n.parent != nil && n.parent.system == n.system
 	switch {
 	case n.Operation.Step == spans.Settle:
-	case n.consumes():
-		in.consume(n, nil, v, 0)
-	case n.sends():
+	case n.consumesMessage():
+		in.consume(n, nil, v, notAnArrival)
+	case n.sendsMessage():
 		in.send(v, n)
 	case !hasCallee && in.addQuery(v, n):
 	case n.is(spans.Client) && !hasCallee && !n.wrapsCalls():
@@ -130,7 +134,7 @@ func (in *inference) addSpan(v *visit, n *node) {
 }
 
 func callOf(n *node, to *route) call {
-	return call{to: to, operation: n.Operation, start: n.Start, end: n.End, failed: n.Failed, timedOut: n.TimedOut, follows: n.Follows}
+	return call{to: to, operation: n.Operation, start: n.Start, end: n.End, failed: n.Failed, timedOut: n.TimedOut, notAwaited: n.Follows}
 }
 
 // addQuery records span n as a call from v to a store, and reports whether it did. It skips a span that only wraps
@@ -154,7 +158,7 @@ func (in *inference) addQuery(v *visit, n *node) bool {
 func (in *inference) addCall(v *visit, n *node) {
 	servers := slices.DeleteFunc(slices.Clone(n.children), func(c *node) bool { return !c.isCalleeOf(n) })
 	server := servers[0]
-	isUnpaired := len(servers) > 1 || server.consumes() || n.End == 0 || server.is(spans.Client) && server.children == nil
+	isUnpaired := len(servers) > 1 || server.consumesMessage() || n.End == 0 || server.is(spans.Client) && server.children == nil
 	if isUnpaired {
 		in.addChildren(v, n)
 		return
@@ -164,16 +168,16 @@ func (in *inference) addCall(v *visit, n *node) {
 	c.callee = callee
 	// Only durations are compared. A client that fails before its server has ended has given up.
 	c.timedOut = c.failed && (c.timedOut || trip < 0)
-	c.failed = c.failed || callee.failed && !callee.partial && trip >= 0
-	c.follows = c.follows || server.Follows
+	c.failed = c.failed || callee.failed && !callee.isIncomplete && trip >= 0
+	c.notAwaited = c.notAwaited || server.Follows
 	c.failedAtClient = c.failed && !c.timedOut && !callee.failed
-	callee.abandoned = c.timedOut
-	showsRoundTrip := !c.failed && !callee.partial && trip >= 0
+	callee.callerTimedOut = c.timedOut
+	showsRoundTrip := !c.failed && !callee.isIncomplete && trip >= 0
 	if showsRoundTrip {
-		callee.trip = max(trip, 1)
+		callee.roundTrip = max(trip, 1)
 	}
 	// A client that succeeds long before its server finishes did not wait for it.
-	c.follows = c.follows || !c.failed && -trip > max(clockStep, callee.duration()/2)
+	c.notAwaited = c.notAwaited || !c.failed && -trip > max(clockResolution, callee.duration()/2)
 	v.calls = append(v.calls, c)
 }
 
@@ -184,9 +188,9 @@ func (in *inference) addChildren(v *visit, n *node) {
 		switch {
 		case !c.isCalleeOf(n):
 			in.addSpan(v, c)
-		case c.consumes():
-			topic := in.consume(c, nil, v, 0)
-			v.calls = append(v.calls, call{to: in.route(topic, label{}, nil), start: n.End, end: n.End, follows: true})
+		case c.consumesMessage():
+			topic := in.consume(c, nil, v, notAnArrival)
+			v.calls = append(v.calls, call{to: in.route(topic, label{}, nil), start: n.End, end: n.End, notAwaited: true})
 		case c.is(spans.Client) && c.children == nil && productOf(c.system.Name) != "":
 			// The caller's library has made the span, under the name of the store.
 			v.calls = append(v.calls, callOf(c, in.operation(productOf(c.system.Name), c.system.Name, c)))
@@ -212,7 +216,7 @@ func ofService(n *node) func([]*node) bool {
 // no longer than v is shifted to lie within v, and thus counts as awaited.
 func (in *inference) callWithoutClient(v *visit, tops []*node, requested label) {
 	callee := in.addVisit(tops, v, requested)
-	c := call{to: callee.route, callee: callee, start: callee.start, end: callee.end, failed: callee.failed, follows: tops[0].Follows}
+	c := call{to: callee.route, callee: callee, start: callee.start, end: callee.end, failed: callee.failed, notAwaited: tops[0].Follows}
 	if callee.duration() <= v.duration() {
 		shift := max(v.start-c.start, min(0, v.end-c.end))
 		c.start, c.end = c.start+shift, c.end+shift
@@ -220,9 +224,9 @@ func (in *inference) callWithoutClient(v *visit, tops []*node, requested label) 
 	v.calls = append(v.calls, c)
 }
 
-// survey collects the facts that span several traces, before any trace is walked: sampling probabilities,
-// namespaces, which services have server spans, and the producer spans that links refer to.
-func (in *inference) survey(all []spans.Span) {
+// collectCrossTraceFacts collects the facts that span several traces, before any trace is walked: sampling
+// probabilities, namespaces, which services have server spans, and the producer spans that links refer to.
+func (in *inference) collectCrossTraceFacts(all []spans.Span) {
 	in.sends, in.servers = map[spans.Ref]*spans.Operation{}, map[string]bool{}
 	in.namespaces = map[string]string{}
 	in.surveySampling(all)
@@ -241,7 +245,7 @@ func (in *inference) survey(all []spans.Span) {
 	}
 	for i := 0; i < len(all) && len(in.sends) > 0; i++ {
 		ref := spans.Ref{Trace: all[i].Trace, ID: all[i].ID}
-		if _, linked := in.sends[ref]; linked && (&node{Span: &all[i]}).sends() {
+		if _, linked := in.sends[ref]; linked && (&node{Span: &all[i]}).sendsMessage() {
 			in.sends[ref] = all[i].Operation
 		}
 	}

@@ -11,6 +11,11 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file finds the calls between services. Follow searches settings for addresses and records them as calls, and
+// Conclude revises them with the whole call graph. Miss records a missing call: a possible dependency that becomes a
+// question for the user. Elects detects automatic failover. An address IsOfBackend if it seems to belong to an API or
+// store.
+
 // wiring resolves the addresses that a project's containers use to workloads.
 type wiring struct {
 	hosts map[string][]*workload.Workload // by name, in lower case
@@ -29,7 +34,7 @@ func (p *Project) findCalls(all []workload.Workload) {
 	for i, s := range p.Services {
 		w := &all[i]
 		w.Follow(s.settings(), net.resolver(s))
-		net.missLinks(w, s)
+		net.askAboutLinks(w, s)
 		p.route(all, s, w)
 	}
 	workload.Conclude(running)
@@ -37,7 +42,7 @@ func (p *Project) findCalls(all []workload.Workload) {
 
 // identify sets the workload's program, aliases and startup dependencies from its service.
 func (p *Project) identify(w *workload.Workload, s Service) {
-	c := s.signs()
+	c := s.evidence()
 	w.Program, w.Image = workload.Identify(c), cmp.Or(s.Image, path.Join(s.Build.Context, s.Build.Dockerfile))
 	w.Published = len(s.Ports) > 0 || s.NetworkMode == "host"
 	w.Failover = c.Elects(w.Product)
@@ -60,8 +65,8 @@ func (p *Project) runsToCompletion(s Service) bool {
 	return slices.ContainsFunc(p.Services, func(other Service) bool { return slices.ContainsFunc(other.DependsOn, awaitsExit) })
 }
 
-// signs returns the evidence from which workload.Identify recognizes the service's program.
-func (s Service) signs() workload.Container {
+// evidence returns the evidence from which workload.Identify recognizes the service's program.
+func (s Service) evidence() workload.Container {
 	c := workload.Container{Name: s.Name, Image: s.Image, Command: slices.Concat(s.Entrypoint, s.Command), Volumes: s.Volumes, Settings: s.settings()}
 	for _, port := range s.Ports {
 		c.Ports = append(c.Ports, strconv.Itoa(port.Target))
@@ -103,8 +108,8 @@ func (net wiring) add(w *workload.Workload, s Service) {
 	}
 }
 
-// missLinks records a missing call if a service links to a container that the project does not start.
-func (net wiring) missLinks(w *workload.Workload, s Service) {
+// askAboutLinks records a missing call if a service links to a container that the project does not start.
+func (net wiring) askAboutLinks(w *workload.Workload, s Service) {
 	for _, link := range s.Links {
 		if net.hosts[strings.ToLower(link.Service)] == nil {
 			w.Miss(workload.MissingCall{Name: "links", Why: "it is linked to a container that the files do not start"})

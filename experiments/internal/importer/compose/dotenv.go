@@ -11,6 +11,9 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
+// This file reads env files. chargeBytes counts towards the size limit of the expanded project, and returns false
+// after any error.
+
 var (
 	assignment = regexp.MustCompile(`^(?:export[ \t]+)?([\pL\pN_.\[\]-]+)[ \t\x{a0}]*(?:([=:])[ \t\x{a0}]*|(?m:$))`)
 	lineEnds   = strings.NewReplacer("\r\n", "\n", "\r", "\n")
@@ -62,13 +65,13 @@ func (l *loader) envFile(file string, o envOptions) (values map[string]string, w
 // false if any line was skipped.
 func (l *loader) dotenv(f File, o envOptions) (values map[string]string, whole bool) {
 	p := envParser{loader: l, at: position{f.Path, 1}, values: map[string]string{}, raw: o.raw}
-	if !l.spend(p.at, len(f.Text)) {
+	if !l.chargeBytes(p.at, len(f.Text)) {
 		return nil, false
 	}
 	p.rest = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff"))
-	p.vars = o.outer.then(p.values).then(o.earlier)
+	p.vars = o.outer.withFallback(p.values).withFallback(o.earlier)
 	whole = true
-	for p.skipSpace(); p.rest != "" && l.spend(p.at, nodeBytes); p.skipSpace() {
+	for p.skipSpace(); p.rest != "" && l.chargeBytes(p.at, nodeBytes); p.skipSpace() {
 		if at := p.at; !p.statement() && whole {
 			l.note("%v is not a valid NAME=value line. Such lines are ignored.", at)
 			whole = false

@@ -5,6 +5,8 @@ import (
 	"path"
 )
 
+// This file resolves `extends`. A scope is the directory and variables of a file. enter and leave detect cycles.
+
 // source is a file whose services can be extended.
 type source struct {
 	scope
@@ -50,7 +52,7 @@ func (l *loader) home(from *source, file *node) *source {
 	if file == nil {
 		return from
 	}
-	f, found := l.referred(file, from.scope)
+	f, found := l.readReferenced(file, from.scope)
 	if found && from.others[f.Path] == nil {
 		other := &source{scope: scope{path.Dir(f.Path), from.vars}, others: from.others}
 		for _, root := range l.documents(f, other.scope) {

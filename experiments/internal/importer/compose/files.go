@@ -10,6 +10,9 @@ import (
 	"strings"
 )
 
+// This file reads the env files and mounts of a service. The model is the merged YAML tree of the project.
+// chargeBytes counts towards the size limit of the expanded project, and returns false after any error.
+
 const (
 	// mountedBytesMax is a heuristic: a larger mounted file is probably data rather than configuration.
 	mountedBytesMax = 128 << 10
@@ -49,10 +52,10 @@ func (l *loader) environment(s *Service, n *node) {
 	own := l.pairs(n.get("environment"))
 	for _, entry := range l.envFiles(n) {
 		file := pathOf(entry)
-		o := envOptions{outer: l.scopes[file].then(own), earlier: s.Environment, raw: l.text(entry.get("format")) == "raw"}
+		o := envOptions{outer: l.scopes[file].withFallback(own), earlier: s.Environment, raw: l.text(entry.get("format")) == "raw"}
 		values, whole := l.envFile(file.text, o)
 		if !whole {
-			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.written)
+			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.uninterpolated)
 		}
 		maps.Copy(s.Environment, values)
 	}
@@ -98,7 +101,7 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 		}
 		if len(f.Text) > mountedBytesMax {
 			l.files[source] = nil // evict a large file, such as a database dump, from the cache
-		} else if isSmallText(f.Text) && l.spend(service.at, len(f.Text)) {
+		} else if isSmallText(f.Text) && l.chargeBytes(service.at, len(f.Text)) {
 			all = append(all, File{target, f.Text})
 		}
 	}
@@ -117,7 +120,7 @@ func isConfiguration(target string) bool {
 // bound maps container paths to host paths, for a bind mount itself and for the configuration files below it.
 func (l *loader) bound(source, target string) map[string]string {
 	files, seen := l.listings[source]
-	mustList := !seen && l.options.List != nil && !elsewhere.MatchString(source)
+	mustList := !seen && l.options.List != nil && !unreadableLocation.MatchString(source)
 	if mustList {
 		files = configurationAmong(l.options.List(source))
 		l.listings[source] = files

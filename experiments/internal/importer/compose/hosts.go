@@ -41,14 +41,14 @@ type hosts struct {
 // constraint.
 func (h *hosts) takes(s Service) bool {
 	if h.pool.Machines > 1 {
-		return !slices.ContainsFunc(s.Placement.Constraints, func(c string) bool { return !h.constraints[c] || !isKnown(c) })
+		return !slices.ContainsFunc(s.Placement.Constraints, func(c string) bool { return !h.constraints[c] || !hasKnownValue(c) })
 	}
 	return !slices.ContainsFunc(s.Placement.Constraints, h.contradicts)
 }
 
 // contradicts reports whether a constraint conflicts with the constraints of the services already on these hosts.
 func (h *hosts) contradicts(constraint string) bool {
-	if !isKnown(constraint) {
+	if !hasKnownValue(constraint) {
 		return false
 	}
 	if attribute, value, isUnequal := strings.Cut(constraint, "!="); isUnequal {
@@ -61,7 +61,7 @@ func (h *hosts) contradicts(constraint string) bool {
 func (h *hosts) add(s Service) {
 	for _, c := range s.Placement.Constraints {
 		h.constraints[c] = true
-		if attribute, value, isEqual := strings.Cut(c, "=="); isEqual && isKnown(c) {
+		if attribute, value, isEqual := strings.Cut(c, "=="); isEqual && hasKnownValue(c) {
 			h.equals[attribute] = value
 		}
 	}

@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/yamltree"
 )
 
+// This file substitutes variables. workload.Unknown is the placeholder for a value that the files do not give.
+// chargeBytes counts towards the size limit of the expanded project, and returns false after any error.
+
 // variables is a chain of scopes in order of precedence: the first scope that defines a name wins.
 type variables []map[string]string
 
@@ -29,8 +32,10 @@ func (v variables) valueOrUnknown(name string) string {
 	return workload.Unknown
 }
 
-// then returns v with a further scope of lower precedence. It does not modify v.
-func (v variables) then(values map[string]string) variables { return append(slices.Clip(v), values) }
+// withFallback returns v with a further scope of lower precedence. It does not modify v.
+func (v variables) withFallback(values map[string]string) variables {
+	return append(slices.Clip(v), values)
+}
 
 var (
 	variableName = regexp.MustCompile(`^[A-Za-z_]\w*`)
@@ -62,7 +67,7 @@ func (e *expansion) expand(text string, depth int) string {
 			break
 		}
 		value, rest := e.variable(after, depth)
-		e.loader.spend(e.at, len(value))
+		e.loader.chargeBytes(e.at, len(value))
 		out.WriteString(value)
 		text = rest
 	}
@@ -79,7 +84,7 @@ func (e *expansion) variable(text string, depth int) (value, rest string) {
 	}
 	end := closingBrace(text)
 	isMalformed := end < 0 || depth > yamltree.DepthMax
-	if isMalformed || !e.loader.spend(e.at, end) {
+	if isMalformed || !e.loader.chargeBytes(e.at, end) {
 		e.invalid = true
 		return "", ""
 	}

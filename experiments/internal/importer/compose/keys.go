@@ -10,6 +10,9 @@ import (
 	"nines/sim"
 )
 
+// This file translates restart policies, health checks and CPU limits into scenario keys. Product is the kind of a
+// store or broker, and "" for a service. Guesses holds the reason for each guessed key, and Pool is the set of hosts.
+
 const (
 	// startGuess is the assumed time until a new process accepts requests. Compose files do not give it.
 	startGuess = time.Second

@@ -27,7 +27,7 @@ type loader struct {
 	project  Project
 	err      error
 	legacy   bool                // a file uses format 1, so its overrides and bases are read that way too
-	work     int                 // bytes charged against workMax; see spend
+	work     int                 // bytes charged against workMax; see chargeBytes
 	files    map[string]*File    // cache of read; nil for a file that cannot be read
 	listings map[string][]string // the files of configuration in each mounted directory
 	scopes   map[*node]variables // for the path of each env_file, the variables of the project that names it
@@ -55,7 +55,7 @@ func Load(files []File, o Options) (*Project, error) {
 		return nil, l.err
 	}
 	if len(l.required) > 0 {
-		l.note("Compose requires a value for %s. The files give none, so the value is treated as unknown.", listed(slices.Collect(maps.Keys(l.required))))
+		l.note("Compose requires a value for %s. The files give none, so the value is treated as unknown.", quotedList(slices.Collect(maps.Keys(l.required))))
 	}
 	project := l.project // a copy, so that the loader and its trees can be garbage collected
 	return &project, nil
@@ -71,9 +71,9 @@ func (l *loader) note(format string, args ...any) {
 	l.project.notes = append(l.project.notes, fmt.Sprintf(format, args...))
 }
 
-// spend charges bytes against workMax, and reports whether loading may continue. The limit stops a small file from
-// expanding exponentially through aliases, variables or includes.
-func (l *loader) spend(at position, bytes int) bool {
+// chargeBytes charges bytes against workMax, and reports whether loading may continue. The limit stops a small file
+// from expanding exponentially through aliases, variables or includes.
+func (l *loader) chargeBytes(at position, bytes int) bool {
 	if l.work += bytes; l.work > workMax {
 		l.fail(at, "the project becomes too large when its variables, aliases, includes and extends are expanded")
 	}
@@ -96,14 +96,14 @@ func (l *loader) enter(at position, target string) bool {
 
 func (l *loader) leave() { l.open = l.open[:len(l.open)-1] }
 
-// elsewhere matches locations that are never read: URLs, and paths that start with ~ or an unknown variable.
-var elsewhere = regexp.MustCompile(`^([~$]|git@|\w\w+://)`)
+// unreadableLocation matches locations that are never read: URLs, and paths that start with ~ or an unknown variable.
+var unreadableLocation = regexp.MustCompile(`^([~$]|git@|\w\w+://)`)
 
 var absolute = regexp.MustCompile(`^([A-Za-z]:)?/`)
 
 func (in scope) resolve(file string) string {
 	file = strings.ReplaceAll(file, `\`, "/")
-	if elsewhere.MatchString(file) || absolute.MatchString(file) {
+	if unreadableLocation.MatchString(file) || absolute.MatchString(file) {
 		return file
 	}
 	return path.Join(in.dir, file)
@@ -112,7 +112,7 @@ func (in scope) resolve(file string) string {
 // read returns a referenced file, and whether it could be read. Both successes and failures are cached.
 func (l *loader) read(file string) (File, bool) {
 	f, tried := l.files[file]
-	mustRead := !tried && l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file)
+	mustRead := !tried && l.err == nil && l.options.Read != nil && !unreadableLocation.MatchString(file)
 	if mustRead {
 		if text, err := l.options.Read(file); err == nil {
 			f = &File{file, text}
@@ -151,8 +151,8 @@ func (l *loader) documents(f File, in scope) []*node {
 	return all
 }
 
-// referred reads the file that an include or extends names.
-func (l *loader) referred(name *node, in scope) (File, bool) {
+// readReferenced reads the file that an include or extends names.
+func (l *loader) readReferenced(name *node, in scope) (File, bool) {
 	f, found := l.read(in.resolve(l.text(name)))
 	if !found {
 		l.note("%v names a file that is absent or outside the given paths. Import a directory that holds it, or the output of docker compose config.", name.at)
@@ -164,7 +164,7 @@ func (l *loader) referred(name *node, in scope) (File, bool) {
 func (l *loader) include(entry *node, outer scope) *node {
 	var files []File
 	for _, name := range l.items(pathOf(entry)) {
-		f, found := l.referred(name, outer)
+		f, found := l.readReferenced(name, outer)
 		if !found {
 			l.project.unreadInclude = true
 			break
@@ -187,7 +187,7 @@ func (l *loader) include(entry *node, outer scope) *node {
 		envFiles = []string{in.resolve(".env")}
 	}
 	own := map[string]string{}
-	in.vars = outer.vars.then(own)
+	in.vars = outer.vars.withFallback(own)
 	for _, file := range envFiles {
 		values, _ := l.envFile(file, envOptions{outer: outer.vars, earlier: own})
 		maps.Copy(own, values)

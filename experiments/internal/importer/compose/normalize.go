@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file prepares YAML trees for merging. A scope is the directory and variables of a file. l.expect reports
+// whether a node has a given kind, and records an error if it has another.
+
 // normalize converts a document to Compose's long syntax and resolves its relative paths, so that merge needs no
 // special cases.
 func (l *loader) normalize(root *node, in scope) {

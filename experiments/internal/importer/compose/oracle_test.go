@@ -106,10 +106,10 @@ func networkFromOracle(s *Service, c types.ServiceConfig) {
 		}
 	}
 	for _, p := range c.Ports {
-		s.Ports = append(s.Ports, Port{digits(p.Published), int(p.Target)})
+		s.Ports = append(s.Ports, Port{numberOrZero(p.Published), int(p.Target)})
 	}
 	for _, port := range c.Expose {
-		s.Expose = append(s.Expose, digits(port))
+		s.Expose = append(s.Expose, numberOrZero(port))
 	}
 	for _, link := range c.Links {
 		parts := strings.Split(link, ":")

@@ -13,6 +13,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file decides which services run. environments.Of returns the stage that a name suggests, such as production or
+// test. Auxiliary roles are load generators, jobs, admin tools and telemetry.
+
 // AllProfiles is the name that starts every service.
 const AllProfiles = "*"
 
@@ -63,7 +66,7 @@ func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bo
 	for _, name := range l.options.Profiles {
 		isUnknown := name != AllProfiles && !slices.Contains(known, name)
 		if l.err == nil && isUnknown {
-			l.err = fmt.Errorf("%w %q: the Compose files have %s", ErrNoProfile, name, cmp.Or(listed(known), "none"))
+			l.err = fmt.Errorf("%w %q: the Compose files have %s", ErrNoProfile, name, cmp.Or(quotedList(known), "none"))
 		}
 	}
 	if len(l.options.Profiles) == 0 && envProfiles == "" {
@@ -114,7 +117,7 @@ func profileOfApplication(all []Service) string {
 
 // outline classifies a service before its env files and mounts have been read.
 func (s Service) outline() workload.Workload {
-	return workload.Workload{Program: workload.Identify(s.signs()), Image: s.Image}
+	return workload.Workload{Program: workload.Identify(s.evidence()), Image: s.Image}
 }
 
 // choose keeps the services that run, and notes the others.
@@ -135,17 +138,17 @@ func (l *loader) choose(all []Service, active map[string]bool) {
 		}
 	}
 	if inactive != nil {
-		l.note("Excluded, because no active profile starts them: %s. With --profile, choose from %s.", listed(inactive), listed(profiles))
+		l.note("Excluded, because no active profile starts them: %s. With --profile, choose from %s.", quotedList(inactive), quotedList(profiles))
 	}
 	if empty != nil {
-		l.note("Excluded, because they have 0 replicas: %s.", listed(empty))
+		l.note("Excluded, because they have 0 replicas: %s.", quotedList(empty))
 	}
 }
 
 // listedMax is the number of names that a note spells out. The rest are counted.
 const listedMax = 20
 
-// listed sorts, quotes and joins names for use in a sentence.
-func listed(names []string) string {
+// quotedList sorts, quotes and joins names for use in a sentence.
+func quotedList(names []string) string {
 	return words.Some(words.Quoted(slices.Compact(slices.Sorted(slices.Values(names)))), listedMax)
 }

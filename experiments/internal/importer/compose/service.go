@@ -39,13 +39,13 @@ func (l *loader) service(name string, n *node) Service {
 		Ports:       l.ports(n.get("ports")),
 		Labels:      l.pairs(l.merge(n.get("deploy", "labels"), n.get("labels"))),
 		Volumes:     l.keys(n.get("volumes")),
-		Replicas:    l.count(replicas, 1),
+		Replicas:    l.countOr(replicas, 1),
 		Placement:   l.placement(n.get("deploy")),
 		Restart:     l.restart(n),
 		Healthcheck: l.healthcheck(n.get("healthcheck")),
 		CPUs:        l.number(cmp.Or(n.get("deploy", "resources", "limits", "cpus"), n.get("cpus"))),
 
-		unknownReplicas: replicas != nil && !isKnown(replicas.text),
+		unknownReplicas: replicas != nil && !hasKnownValue(replicas.text),
 		hasExtraHosts:   leadsOffHost(n.get("extra_hosts")),
 		unreadBase:      n.get("extends") != nil,
 	}
@@ -114,13 +114,13 @@ func (l *loader) ports(n *node) (all []Port) {
 func firstPort(text string) int {
 	text, _, _ = strings.Cut(text, "/")
 	text, _, _ = strings.Cut(text, "-")
-	return digits(text)
+	return numberOrZero(text)
 }
 
 func (l *loader) placement(deploy *node) Placement {
 	p := Placement{
 		Global:     l.text(deploy.get("mode")) == "global",
-		PerNodeMax: l.count(deploy.get("placement", "max_replicas_per_node"), 0),
+		PerNodeMax: l.countOr(deploy.get("placement", "max_replicas_per_node"), 0),
 		Spread:     len(l.items(deploy.get("placement", "preferences"))) > 0,
 	}
 	for _, constraint := range l.texts(deploy.get("placement", "constraints")) {
@@ -142,11 +142,11 @@ func (l *loader) restart(service *node) Restart {
 		word = policy.get("condition")
 	}
 	name, attempts, _ := strings.Cut(l.text(word), ":")
-	r := Restart{Policy: restartPolicies[name], AttemptsMax: l.count(policy.get("max_attempts"), int64(digits(attempts))), InDeploy: policy != nil}
-	if r.Policy == "" && isKnown(name) {
+	r := Restart{Policy: restartPolicies[name], AttemptsMax: l.countOr(policy.get("max_attempts"), int64(numberOrZero(attempts))), InDeploy: policy != nil}
+	if r.Policy == "" && hasKnownValue(name) {
 		l.fail(word.at, "this is not a restart policy: Docker accepts no, always, unless-stopped and on-failure")
 	}
-	if delay := policy.get("delay"); isKnown(l.text(delay)) {
+	if delay := policy.get("delay"); hasKnownValue(l.text(delay)) {
 		r.Delay = new(l.duration(delay))
 	}
 	return r
@@ -169,7 +169,7 @@ func (l *loader) healthcheck(n *node) *Healthcheck {
 		Interval:    cmp.Or(l.duration(n.get("interval")), checkInterval),
 		Timeout:     cmp.Or(l.duration(n.get("timeout")), checkTimeout),
 		StartPeriod: l.duration(n.get("start_period")),
-		Retries:     cmp.Or(l.count(n.get("retries"), 0), checkRetries),
+		Retries:     cmp.Or(l.countOr(n.get("retries"), 0), checkRetries),
 	}
 }
 

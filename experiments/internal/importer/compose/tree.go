@@ -11,6 +11,9 @@ import (
 	"nines/experiments/internal/importer/yamltree"
 )
 
+// This file parses and merges YAML trees. The legacy format 1 has its services at the top level. chargeBytes counts
+// towards the size limit of the expanded project, and returns false after any error.
+
 type kind int
 
 const (
@@ -34,13 +37,13 @@ func (p position) String() string { return fmt.Sprintf("%s:%d", p.file, max(p.li
 // node is a YAML value with its variables and merge keys resolved. A nil *node is an absent value, on which is,
 // absent, get and keys may be called.
 type node struct {
-	at       position
-	kind     kind
-	text     string
-	written  string // the text before interpolation, which holds no value of a variable
-	items    []*node
-	fields   map[string]*node
-	replaces bool // it takes the place of an earlier value, and is not merged with it
+	at             position
+	kind           kind
+	text           string
+	uninterpolated string // the text before interpolation, which holds no value of a variable
+	items          []*node
+	fields         map[string]*node
+	replaces       bool // it takes the place of an earlier value, and is not merged with it
 }
 
 func (n *node) is(k kind) bool { return n != nil && n.kind == k }
@@ -82,7 +85,7 @@ func (l *loader) parse(f File, vars variables) (documents []*node) {
 	if len(f.Text) > yamltree.BytesMax {
 		l.fail(position{file: f.Path}, "a Compose file may have at most %d MiB", yamltree.BytesMax>>20)
 	}
-	if !l.spend(position{file: f.Path}, len(f.Text)) {
+	if !l.chargeBytes(position{file: f.Path}, len(f.Text)) {
 		return nil
 	}
 	for root, problem := range yamltree.Documents(f.Text) {
@@ -109,7 +112,7 @@ func (l *loader) parse(f File, vars variables) (documents []*node) {
 func (l *loader) convert(from *yaml.Node, file string, vars variables) *node {
 	n := &node{at: position{file, from.Line}, replaces: from.Tag == "!override"}
 	switch {
-	case !l.spend(n.at, nodeBytes):
+	case !l.chargeBytes(n.at, nodeBytes):
 	case from.Tag == "!reset":
 		n.kind = removed
 	case from.Kind == yaml.MappingNode:
@@ -126,7 +129,7 @@ func (l *loader) convert(from *yaml.Node, file string, vars variables) *node {
 		if !valid {
 			l.fail(n.at, "this is not a valid variable reference: write ${NAME} or ${NAME:-default}, and $$ for a dollar sign")
 		}
-		n.kind, n.text, n.written = scalar, text, from.Value
+		n.kind, n.text, n.uninterpolated = scalar, text, from.Value
 	}
 	return n
 }
@@ -168,7 +171,7 @@ func (l *loader) merge(base, over *node) *node {
 		return base
 	}
 	replacesBase := over.replaces || !base.is(over.kind)
-	if replacesBase || !l.spend(over.at, nodeBytes*(len(base.fields)+len(base.items))) {
+	if replacesBase || !l.chargeBytes(over.at, nodeBytes*(len(base.fields)+len(base.items))) {
 		return over
 	}
 	merged := *over

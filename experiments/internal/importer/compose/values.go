@@ -11,6 +11,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file decodes typed values. Errors are stored in the loader, not returned. chargeBytes counts towards the size
+// limit of the expanded project, and returns false after any error.
+
 var kindNames = map[kind]string{scalar: "a single value", list: "a list", mapping: "keys with values"}
 
 // expect reports whether n is present and of kind k. A value of another kind is recorded as an error.
@@ -22,7 +25,7 @@ func (l *loader) expect(n *node, k kind) bool {
 }
 
 func (l *loader) text(n *node) string {
-	if !l.expect(n, scalar) || !l.spend(n.at, len(n.text)) {
+	if !l.expect(n, scalar) || !l.chargeBytes(n.at, len(n.text)) {
 		return ""
 	}
 	return n.text
@@ -33,14 +36,14 @@ func (l *loader) items(n *node) []*node {
 	if n.is(scalar) {
 		return []*node{n}
 	}
-	if !l.expect(n, list) || !l.spend(n.at, nodeBytes*len(n.items)) {
+	if !l.expect(n, list) || !l.chargeBytes(n.at, nodeBytes*len(n.items)) {
 		return nil
 	}
 	return n.items
 }
 
 func (l *loader) keys(n *node) []string {
-	if !l.expect(n, mapping) || !l.spend(n.at, nodeBytes*len(n.fields)) {
+	if !l.expect(n, mapping) || !l.chargeBytes(n.at, nodeBytes*len(n.fields)) {
 		return nil
 	}
 	return n.keys()
@@ -61,13 +64,13 @@ func (l *loader) pairs(n *node) map[string]string {
 	return all
 }
 
-func isKnown(text string) bool { return text != "" && !strings.Contains(text, workload.Unknown) }
+func hasKnownValue(text string) bool { return text != "" && !strings.Contains(text, workload.Unknown) }
 
 // quantity parses a non-negative value. It returns the default, usual, if the value is absent or depends on an
 // unset variable. what describes the expected format in errors.
 func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, parse func(string) (T, error)) T {
 	text := l.text(n)
-	if !isKnown(text) {
+	if !hasKnownValue(text) {
 		return usual
 	}
 	if value, err := parse(text); err == nil && value >= 0 {
@@ -77,7 +80,7 @@ func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, pars
 	return usual
 }
 
-func (l *loader) count(n *node, usual int64) int64 {
+func (l *loader) countOr(n *node, usual int64) int64 {
 	return quantity(l, n, usual, "a whole number of 0 or more", func(text string) (int64, error) {
 		return strconv.ParseInt(strings.TrimSuffix(text, ".0"), 10, 64)
 	})
@@ -99,11 +102,11 @@ var weeksAndDays = regexp.MustCompile(`(?s)^(?:(\d{1,3})w)?(?:(\d{1,4})d)?(.*)`)
 func parseDuration(text string) (time.Duration, error) {
 	m := weeksAndDays.FindStringSubmatch(text)
 	rest, err := time.ParseDuration(cmp.Or(m[3], "0"))
-	return time.Duration(7*digits(m[1])+digits(m[2]))*day + rest, err
+	return time.Duration(7*numberOrZero(m[1])+numberOrZero(m[2]))*day + rest, err
 }
 
-// digits parses a non-negative integer, and returns 0 for anything else.
-func digits(text string) int {
+// numberOrZero parses a non-negative integer, and returns 0 for anything else.
+func numberOrZero(text string) int {
 	n, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
 		return 0
@@ -119,7 +122,7 @@ func (l *loader) flag(n *node) bool {
 	case "false", "no", "n", "off":
 		return false
 	default:
-		if isKnown(text) {
+		if hasKnownValue(text) {
 			l.fail(n.at, "Compose expects true or false here")
 		}
 		return false

@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file converts a project to workloads. Miss records a missing call: a possible dependency that becomes a
+// question for the user. Auxiliary roles are load generators, jobs, admin tools and telemetry.
+
 // Workloads returns a workload for each active service, and notes on what was ignored or approximated.
 func (p *Project) Workloads() ([]workload.Workload, []string) {
 	all := make([]workload.Workload, len(p.Services))
@@ -67,7 +70,7 @@ func (p *Project) notesOnRestarts(all []workload.Workload) (notes []string) {
 			}
 		}
 		if names != nil {
-			notes = append(notes, fmt.Sprintf(format, listed(names)))
+			notes = append(notes, fmt.Sprintf(format, quotedList(names)))
 		}
 	}
 	note("No restart policy brings back %s, not even after a reboot. Include the time for a manual restart in the duration of each fault.",

@@ -10,6 +10,10 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
+// This file finds Helm charts. A description is a set of files that make up one deployment. A piece is a candidate
+// part of one, and a claimed file belongs to a chart or kustomization instead of standing alone. A Renderer is a
+// command that the user must run to get manifests; it Matters if its output may change the scenario.
+
 // chart is what Chart.yaml says.
 type chart struct {
 	Name, Type   string
@@ -54,13 +58,13 @@ func (s *survey) chart(f *File) *Description {
 	if !releaseName.MatchString(release) {
 		release = "app"
 	}
-	r := Renderer{Dir: dir, Matters: true, command: "helm template " + release + " " + argument(dir)}
+	r := Renderer{Dir: dir, Matters: true, command: "helm template " + release + " " + shellArgument(dir)}
 	files := s.List(dir)
 	if values := cmp.Or(s.values(dir, files), s.valuesBeside(dir)); values != "" {
-		r.command += " -f " + argument(values)
+		r.command += " -f " + shellArgument(values)
 	}
 	if c.lacksDependency(dir, files) {
-		r.prepare = "helm dependency build " + argument(dir)
+		r.prepare = "helm dependency build " + shellArgument(dir)
 	}
 	d := &Description{Form: Chart, Places: []string{dir}, Renderers: []Renderer{r}}
 	d.defineWorkload(cmp.Or(c.Name, dir))
@@ -73,8 +77,8 @@ var valuesName = regexp.MustCompile(`^((values|envs?|environments)/.*|[^/]*)\.ya
 // values returns the values file for the preferred environment among the files of dir, or "".
 func (s *survey) values(dir string, files []string) string {
 	for _, file := range files {
-		rest, _ := below(dir, file)
-		if valuesName.MatchString(rest) && environments.Of(rest) == s.favourite() && !strings.Contains(rest, "secret") {
+		rest, _ := relativeTo(dir, file)
+		if valuesName.MatchString(rest) && environments.Of(rest) == s.preferredStage() && !strings.Contains(rest, "secret") {
 			return file
 		}
 	}
@@ -85,7 +89,7 @@ func (s *survey) values(dir string, files []string) string {
 func (s *survey) valuesBeside(dir string) string {
 	parent := path.Dir(dir)
 	return s.values(parent, slices.DeleteFunc(s.List(parent), func(file string) bool {
-		rest, _ := below(parent, file)
+		rest, _ := relativeTo(parent, file)
 		return !strings.Contains(rest, "values")
 	}))
 }
@@ -95,7 +99,7 @@ var objectName = regexp.MustCompile(`[\w-]+`)
 // AddsTo reports whether the charts in d complement the manifests in other. If a chart mentions one of their
 // workloads, it is probably another way to deploy the same thing.
 func (d *Description) AddsTo(other *Description, tree Tree) bool {
-	isWorkload := func(name string) bool { return slices.ContainsFunc(other.objects[name], runs) }
+	isWorkload := func(name string) bool { return slices.ContainsFunc(other.objects[name], runsContainers) }
 	for _, r := range d.Renderers {
 		for _, file := range tree.List(r.Dir) {
 			if slices.ContainsFunc(objectName.FindAllString(path.Base(file)+" "+tree.Text(file), -1), isWorkload) {

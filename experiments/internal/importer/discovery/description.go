@@ -10,6 +10,10 @@ import (
 	"nines/experiments/internal/platform/untrusted"
 )
 
+// This file defines descriptions. A Form is manifests, Compose or a chart. A stage is the purpose of an environment,
+// or Unmarked if no name shows it. An object Runs if it has containers, Rivals another if both define the same thing,
+// and Repeats it if they are equal.
+
 // Description is a set of files that together describe one deployment of the system.
 type Description struct {
 	Form      Form
@@ -44,7 +48,7 @@ func (d *Description) Command(others []string) string {
 		line = pipeline(d.Renderers) + " | nines import -"
 	}
 	for _, file := range slices.Concat(d.paths, others) {
-		line += " " + argument(file)
+		line += " " + shellArgument(file)
 	}
 	return line
 }
@@ -64,8 +68,8 @@ func pipeline(renderers []Renderer) (line string) {
 	return line + "(" + strings.Join(commands, " && echo --- && ") + ")"
 }
 
-// argument quotes a path for a shell, and keeps it from being read as a flag.
-func argument(file string) string {
+// shellArgument quotes a path for a shell, and keeps it from being read as a flag.
+func shellArgument(file string) string {
 	if strings.HasPrefix(file, "-") {
 		file = "./" + file
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 )
 
+// This file reads configMapGenerator. An overlay is the state of resolving one kustomization (top) and its bases.
+
 // generator is an entry of configMapGenerator. Many repositories keep all their addresses there, so
 // it is read although the rest of a kustomization needs kubectl.
 type generator struct {

@@ -11,6 +11,10 @@ import (
 	"nines/experiments/internal/importer/manifests"
 )
 
+// This file combines files into descriptions. A description is a set of files that make up one deployment. Its Places
+// name it in output, and its Renderers are the helm or kubectl commands that it needs. A stage is the purpose of an
+// environment, ordered Production < Unmarked (no name shows it) < Staging < ... < Test.
+
 // alternativesMax bounds the descriptions of one form, because each takes a pass over all files.
 const alternativesMax = 12
 
@@ -32,10 +36,10 @@ func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
 
 // joiner combines compatible pieces below a root directory into one description.
 type joiner struct {
-	root      string
-	wanted    map[*Description]bool // the leaves that come first
-	favourite environments.Stage
-	isAsked   bool // the user chose the environment, so excluding production raises no question
+	root           string
+	wanted         map[*Description]bool // the leaves that come first
+	preferredStage environments.Stage
+	isAsked        bool // the user chose the environment, so excluding production raises no question
 }
 
 // alternatives returns the best description, and then further ones until every leaf is in some description or
@@ -55,7 +59,7 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 		for _, p := range leaves {
 			startsAlternative := !used[p.Description] && len(all) < alternativesMax && p.stageBelow(s.root) == e
 			if startsAlternative {
-				j := joiner{root: s.root, wanted: map[*Description]bool{p.Description: true}, favourite: cmp.Or(e, environments.Production)}
+				j := joiner{root: s.root, wanted: map[*Description]bool{p.Description: true}, preferredStage: cmp.Or(e, environments.Production)}
 				add(j.join(s.root, leaves))
 			}
 		}
@@ -65,7 +69,7 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 
 // stageBelow returns the stage in the piece's path relative to dir, or else the stage that it already has.
 func (p piece) stageBelow(dir string) environments.Stage {
-	rest, _ := below(dir, p.at)
+	rest, _ := relativeTo(dir, p.at)
 	return cmp.Or(environments.Of(rest), p.stage)
 }
 
@@ -110,7 +114,7 @@ func (j joiner) join(dir string, leaves []piece) piece {
 func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 	inner := map[string][]piece{}
 	for _, p := range leaves {
-		rest, _ := below(dir, p.at)
+		rest, _ := relativeTo(dir, p.at)
 		if name, _, isDeeper := strings.Cut(rest, "/"); isDeeper {
 			inner[name] = append(inner[name], p)
 		} else {
@@ -119,7 +123,7 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(inner)) {
-		if slices.Contains(sharedNames, name) {
+		if slices.Contains(baseDirNames, name) {
 			entries = append(entries, j.entries(path.Join(dir, name), inner[name])...)
 		} else {
 			entries = append(entries, j.join(path.Join(dir, name), inner[name]))
@@ -162,7 +166,7 @@ func (j joiner) compare(a, b piece) int {
 }
 
 func (j joiner) suits(p piece) bool {
-	return p.stage == j.favourite || p.stage == environments.Unmarked
+	return p.stage == j.preferredStage || p.stage == environments.Unmarked
 }
 
 // compareAlike orders two pieces for which suits gives the same result.
@@ -172,14 +176,14 @@ func (j joiner) compareAlike(a, b piece) int {
 	}
 	return cmp.Or(
 		cmp.Compare(j.weight(b), j.weight(a)),
-		trueFirst(a.stage == j.favourite, b.stage == j.favourite),
+		trueFirst(a.stage == j.preferredStage, b.stage == j.preferredStage),
 		cmp.Compare(len(b.Renderers), len(a.Renderers)))
 }
 
 // weight counts a piece's workloads, doubled for the favourite stage. This heuristic lets production win with half
 // as many workloads, because it often uses managed stores that the files do not define.
 func (j joiner) weight(p piece) int {
-	if p.stage == j.favourite {
+	if p.stage == j.preferredStage {
 		return 2 * p.workloads
 	}
 	return p.workloads
@@ -215,13 +219,13 @@ func (p piece) isForOtherEnvironment(d *Description) bool {
 	return d.stage != environments.Unmarked || isExtra || p.copies(d)
 }
 
-func runs(o manifests.Identity) bool { return o.Runs }
+func runsContainers(o manifests.Identity) bool { return o.Runs }
 
 // copies reports whether d and other have mostly the same workloads, ignoring namespaces and d's stage words.
 func (d *Description) copies(other *Description) bool {
 	copies := 0
 	for name, named := range d.objects {
-		if slices.ContainsFunc(named, runs) && slices.ContainsFunc(other.objects[environments.Stem(name)], runs) {
+		if slices.ContainsFunc(named, runsContainers) && slices.ContainsFunc(other.objects[environments.Stem(name)], runsContainers) {
 			copies++
 		}
 	}

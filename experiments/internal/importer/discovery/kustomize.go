@@ -11,6 +11,10 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
+// This file follows kustomizations without rendering them. A description is a set of files that make up one
+// deployment. A piece is a candidate part of one, and a claimed file belongs to a chart or kustomization instead of
+// standing alone.
+
 var (
 	listingKeys = []string{"resources", "bases", "components"}                                                   // keys that list resources
 	idleKeys    = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"} // keys that cannot affect the scenario
@@ -94,7 +98,7 @@ func (o *overlay) transform(f *File, key string, values []string) {
 func (o *overlay) add(dir, name string) {
 	target := path.Join(dir, name)
 	f := o.Open(target)
-	if _, isBelow := below(dir, target); f != nil && !isBelow {
+	if _, isBelow := relativeTo(dir, target); f != nil && !isBelow {
 		o.flags = words.Once(o.flags, "--load-restrictor LoadRestrictionsNone")
 	}
 	for _, name := range kustomizationNames {
@@ -125,12 +129,12 @@ func (o *overlay) piece() piece {
 		d.Files = append(d.Files, o.generatedFile())
 	}
 	if o.changes {
-		command := strings.Join(append([]string{"kubectl kustomize", argument(dir)}, o.flags...), " ")
+		command := strings.Join(append([]string{"kubectl kustomize", shellArgument(dir)}, o.flags...), " ")
 		d.paths, d.Renderers = nil, []Renderer{{Dir: dir, Matters: o.matters, command: command}}
 	}
 	p := leaf(o.top.Path, d)
 	for f := range o.seen {
-		if _, isBelow := below(dir, f.Path); !isBelow {
+		if _, isBelow := relativeTo(dir, f.Path); !isBelow {
 			p.isPartial = true
 		}
 	}

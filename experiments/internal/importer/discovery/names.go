@@ -12,7 +12,7 @@ import (
 var (
 	deploymentNames = strings.Fields(`k8s kube kubernetes manifests deploy deployment deployments infra infrastructure ops
 		docker compose docker-compose helm chart charts kustomize overlays envs environments`)
-	sharedNames  = strings.Fields("base bases common shared")
+	baseDirNames = strings.Fields("base bases common shared")
 	exampleNames = strings.Fields("example examples sample samples demos tutorial tutorials")
 	testNames    = strings.Fields("test tests testing testdata test-data test_data fixture fixtures __fixtures__ __tests__ e2e")
 	retiredNames = strings.Fields("old deprecated archived")
@@ -42,8 +42,8 @@ func IsAside(dir string) bool {
 	return slices.Contains(exampleNames, name) || slices.Contains(testNames, name) || slices.Contains(retiredNames, name)
 }
 
-// below returns the path of file relative to dir, and whether file is inside dir.
-func below(dir, file string) (rest string, isBelow bool) {
+// relativeTo returns the path of file relative to dir, and whether file is inside dir.
+func relativeTo(dir, file string) (rest string, isBelow bool) {
 	switch dir {
 	case file:
 		return "", true

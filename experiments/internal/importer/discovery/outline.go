@@ -44,9 +44,9 @@ func (o outline) references(dir string) []string {
 	return all
 }
 
-// isComplete reports whether the file can run alone: every service has an image, a build or a base, or may get one
+// canRunAlone reports whether the file can run alone: every service has an image, a build or a base, or may get one
 // from an include.
-func (o outline) isComplete() bool {
+func (o outline) canRunAlone() bool {
 	for _, service := range o.Services {
 		lacksImage := service.Image.IsZero() && service.Build.IsZero() && service.Extends.IsZero()
 		if lacksImage {
@@ -59,9 +59,9 @@ func (o outline) isComplete() bool {
 // hostPattern matches a word where an address has its host, and not its scheme.
 var hostPattern = regexp.MustCompile(`(?:^|//|[@=, ])([\w.-]+)(?:$|:\d|/)`)
 
-// needs reports whether the file is an override of base. It is if it is incomplete, if it refers to a service that
-// only base defines, or if it has fewer services and no connections between them.
-func (o outline) needs(base outline) bool {
+// isOverrideOf reports whether the file is an override of base. It is if it is incomplete, if it refers to a service
+// that only base defines, or if it has fewer services and no connections between them.
+func (o outline) isOverrideOf(base outline) bool {
 	isConnected := false
 	for _, service := range o.Services {
 		values := slices.Concat(scalars(service.DependsOn), scalars(service.Environment), scalars(service.Command))
@@ -74,7 +74,7 @@ func (o outline) needs(base outline) bool {
 		isConnected = isConnected || !service.DependsOn.IsZero() || !service.EnvFile.IsZero()
 	}
 	isFragment := !isConnected && len(o.Services) < len(base.Services)
-	return !o.isComplete() || isFragment
+	return !o.canRunAlone() || isFragment
 }
 
 var looksLikeAddress = regexp.MustCompile(`://|_(HOST|URL|URI|ADDR)\b`)

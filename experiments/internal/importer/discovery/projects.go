@@ -10,6 +10,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file finds Compose projects. A description is a set of files that make up one deployment. A claimed file is
+// part of another project. An outline is a partly decoded Compose file. Doubtful lists excluded files that may belong
+// to the deployment after all. A stage is the purpose of an environment, ordered Production < Unmarked (no name shows
+// it) < Staging < ... < Test.
+
 // docker compose takes the first of each list that a directory has.
 var (
 	defaultNames  = []string{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"}
@@ -28,15 +33,15 @@ func (s *survey) projects() (all []*Description) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *Description) int { return slices.Compare(s.rank(a), s.rank(b)) })
-	s.markProjects(all)
-	slices.SortStableFunc(all, askedFirst)
+	s.markRequestedProjects(all)
+	slices.SortStableFunc(all, requestedFirst)
 	return s.joinByNetworks(all)
 }
 
 // claimReferences claims what a file includes or extends. The main file stays a project, even if tests build on it.
 func (s *survey) claimReferences(f *File) {
 	for _, target := range s.outline(f).references(f.dir()) {
-		_, isAbove := below(path.Dir(target), f.Path)
+		_, isAbove := relativeTo(path.Dir(target), f.Path)
 		isMain := isAbove && slices.Contains(defaultNames, path.Base(target))
 		isPart := target != f.Path && !isMain
 		s.claimed[target] = s.claimed[target] || isPart
@@ -48,12 +53,12 @@ func (s *survey) stacks(f *File) [][]*File {
 	o, siblings := s.outline(f), s.composeFiles[f.dir()]
 	base, override := baseAmong(siblings), firstNamed(siblings, overrideNames)
 	// An incomplete file may override a base in a parent directory.
-	lacksBase := func() bool { return (base == nil || base == f) && !o.isComplete() }
+	lacksBase := func() bool { return (base == nil || base == f) && !o.canRunAlone() }
 	for dir := f.dir(); lacksBase() && dir != path.Dir(dir); {
 		dir = path.Dir(dir)
 		base = cmp.Or(baseAmong(s.composeFiles[dir]), base)
 	}
-	isForeign := base == nil && !o.isComplete() && FormByName(f.Path) != Compose
+	isForeign := base == nil && !o.canRunAlone() && FormByName(f.Path) != Compose
 	switch {
 	case isForeign:
 		return nil // the settings of some other program
@@ -63,11 +68,11 @@ func (s *survey) stacks(f *File) [][]*File {
 		return [][]*File{{f}}
 	case f == override && f.dir() == base.dir():
 		return nil // already part of the base's stack
-	case !o.isComplete():
+	case !o.canRunAlone():
 		return [][]*File{{base, f}}
 	case slices.Contains(defaultNames, path.Base(f.Path)) || !o.Include.IsZero():
 		return [][]*File{{f}}
-	case o.needs(s.outline(base)) || isShared(base):
+	case o.isOverrideOf(s.outline(base)) || isShared(base):
 		return [][]*File{{base, f}}
 	case environments.Of(path.Base(f.Path)) == environments.Production:
 		return [][]*File{{f}, {base, f}}
@@ -94,14 +99,14 @@ func baseAmong(files []*File) *File {
 }
 
 func isShared(f *File) bool {
-	return slices.ContainsFunc(environments.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
+	return slices.ContainsFunc(environments.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(baseDirNames, word) })
 }
 
 // project describes a stack of Compose files. The path of the last file determines its stage.
 func (s *survey) project(files []*File) *Description {
 	d := Plain(files...)
 	d.Form, d.Projects = Compose, [][]*File{files}
-	last, _ := below(s.root, files[len(files)-1].Path)
+	last, _ := relativeTo(s.root, files[len(files)-1].Path)
 	d.stage = environments.Of(last)
 	for _, f := range files {
 		for name := range s.outline(f).Services {
@@ -114,7 +119,7 @@ func (s *survey) project(files []*File) *Description {
 // rank returns the sort key of a Compose project. Keys are compared element by element, and lower is better.
 func (s *survey) rank(d *Description) []int {
 	last := d.Files[len(d.Files)-1]
-	rest, _ := below(s.root, last.dir())
+	rest, _ := relativeTo(s.root, last.dir())
 	dirs := strings.FieldsFunc(rest, func(r rune) bool { return r == '/' })
 	unrelatedDirs := 0
 	for _, name := range dirs {

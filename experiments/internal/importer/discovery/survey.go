@@ -8,6 +8,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file ranks descriptions. A description is a set of files that make up one deployment. A leaf is one file,
+// kustomization or chart. Renderers are the helm or kubectl commands that a description needs. A stage is the purpose
+// of an environment, ordered Production < Unmarked (no name shows it) < Staging < ... < Test.
+
 // Tree gives the files that others refer to.
 type Tree interface {
 	// Text returns the content of a file within the given paths, or "".
@@ -69,7 +73,7 @@ func Survey(root, environment string, files []*File, tree Tree) (found Found) {
 	if hasBoth && beats(projects[0], clusters[0]) {
 		found.Readable = slices.Concat(projects, clusters)
 	}
-	slices.SortStableFunc(found.Readable, askedFirst)
+	slices.SortStableFunc(found.Readable, requestedFirst)
 	return found
 }
 

@@ -8,6 +8,11 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
+// This file applies --environment. A description is a set of files that make up one deployment. A piece is a
+// candidate part of one, and a leaf is a single file, kustomization or chart. environments.Means matches a name or
+// its synonym. A stage is the purpose of an environment, ordered Production < Unmarked (no name shows it) < Staging <
+// ... < Test.
+
 // wanted returns the pieces of the requested environment. Matches by name take precedence over matches by stage,
 // so that "qa" does not select "uat" as well. It returns nil for production, which is preferred anyway.
 func (s *survey) wanted(all []piece) map[*Description]bool {
@@ -42,7 +47,7 @@ func (s *survey) labels(p piece) (all []string) {
 	if isEmpty := all == nil && p.Renderers == nil; isEmpty || !s.admits(p.stageBelow(s.root)) {
 		return all
 	}
-	rest, _ := below(s.root, p.at)
+	rest, _ := relativeTo(s.root, p.at)
 	return append(all, strings.FieldsFunc(rest, func(r rune) bool { return r == '/' || r == '.' })...)
 }
 
@@ -52,25 +57,25 @@ func (s *survey) admits(stage environments.Stage) bool {
 	return stage == wanted || stage == environments.Unmarked || wanted == environments.Unmarked
 }
 
-// favourite returns the stage of the requested environment. The default is production.
-func (s *survey) favourite() environments.Stage {
+// preferredStage returns the stage of the requested environment. The default is production.
+func (s *survey) preferredStage() environments.Stage {
 	return cmp.Or(environments.Of(s.environment), environments.Production)
 }
 
 // best joins the leaves of the wanted environment, or else those of production.
 func (s *survey) best(leaves []piece) piece {
 	if wanted := s.wanted(leaves); len(wanted) > 0 {
-		j := joiner{root: s.root, wanted: wanted, favourite: s.favourite(), isAsked: true}
+		j := joiner{root: s.root, wanted: wanted, preferredStage: s.preferredStage(), isAsked: true}
 		if joined := j.join(s.root, leaves); s.admits(joined.stage) {
 			joined.IsAskedFor = true
 			return joined
 		}
 	}
-	return joiner{root: s.root, favourite: environments.Production}.join(s.root, leaves)
+	return joiner{root: s.root, preferredStage: environments.Production}.join(s.root, leaves)
 }
 
-// markProjects sets IsAskedFor on the Compose projects whose last file belongs to the requested environment.
-func (s *survey) markProjects(all []*Description) {
+// markRequestedProjects sets IsAskedFor on the Compose projects whose last file belongs to the requested environment.
+func (s *survey) markRequestedProjects(all []*Description) {
 	var pieces []piece
 	for _, d := range all {
 		pieces = append(pieces, leaf(d.Files[len(d.Files)-1].Path, d))
@@ -80,4 +85,4 @@ func (s *survey) markProjects(all []*Description) {
 	}
 }
 
-func askedFirst(a, b *Description) int { return trueFirst(a.IsAskedFor, b.IsAskedFor) }
+func requestedFirst(a, b *Description) int { return trueFirst(a.IsAskedFor, b.IsAskedFor) }

@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file finds environments within a namespace. A stage is the purpose of an environment, ordered Production <
+// Unmarked (no name shows it) < Staging < ... < Test. A stem is a name without its stage: web for web-dev.
+
 // Groups maps a workload's name to its environment when several environments share a namespace. Each environment
 // is written as a pattern, such as shop/*-staging, and is treated as a namespace of its own.
 type Groups map[string]string

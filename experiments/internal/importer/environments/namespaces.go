@@ -10,6 +10,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file chooses among namespaces. A stage is the purpose of an environment, ordered Production < Unmarked (no
+// name shows it) < Staging < ... < Test. A stem is a name without its stage: web for web-dev. Groups are environments
+// within one namespace, such as *-staging. Product is the kind of a store or broker, and "" for a service.
+
 // Namespace returns the namespace written in a manifest, or "default" if there is none.
 func Namespace(written string) string { return cmp.Or(written, defaultNamespace) }
 

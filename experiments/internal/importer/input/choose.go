@@ -13,6 +13,11 @@ import (
 	"nines/experiments/internal/importer/spans"
 )
 
+// This file chooses what to import. A description is a set of files that make up one deployment. A root is a
+// directory that the user gave, or all individually named files. Its Readable descriptions are its manifests and
+// Compose projects, best first. A reading is a description converted to workloads. A gap is a part of the system that
+// may be missing from the import.
+
 func (s *search) roots() []*root { return append([]*root{&s.named}, s.dirs...) }
 
 func (s *search) isAnyChosen() bool {
@@ -22,7 +27,7 @@ func (s *search) isAnyChosen() bool {
 // isBlocked reports whether the system's own manifests are invalid or unrendered. The search then stops, so that
 // an example is not imported in their place.
 func (s *search) isBlocked() bool {
-	blocks := func(f *discovery.File) bool { return f.Problem != nil && f.Matters() && dataEndings[ending(f.Path)] }
+	blocks := func(f *discovery.File) bool { return f.Problem != nil && f.Matters() && dataEndings[extension(f.Path)] }
 	return slices.ContainsFunc(s.dirs, func(r *root) bool { return slices.ContainsFunc(r.files, blocks) })
 }
 
@@ -60,7 +65,7 @@ func (s *search) choose(r *root) {
 			r.chosen = s.preferApplication(d, candidates[i+1:])
 			return
 		}
-		r.passed = append(r.passed, d)
+		r.withoutWorkloads = append(r.withoutWorkloads, d)
 	}
 }
 
@@ -96,9 +101,9 @@ func (s *search) conclude() {
 	}
 	taken := s.join()
 	s.take(taken)
-	for _, name := range slices.Sorted(maps.Keys(s.refused)) {
+	for _, name := range slices.Sorted(maps.Keys(s.unrecognized)) {
 		if !s.referred[name] {
-			s.fail(s.refused[name])
+			s.fail(s.unrecognized[name])
 		}
 	}
 	s.reportChoices(taken)
@@ -115,13 +120,13 @@ func (s *search) conclude() {
 
 // isOfEnvironment reports whether the description imported from r belongs to the requested environment.
 func (s *search) isOfEnvironment(r *root) bool {
-	if r.taken == nil {
+	if r.imported == nil {
 		return false
 	}
 	means := func(name string) bool { return environments.Means(s.Environment, name) }
-	isGiven := means(path.Base(r.path)) || r == &s.named && slices.ContainsFunc(r.taken.Places, means)
-	isRequestedProduction := r.taken.IsForProduction() && means("production")
-	return r.taken.IsAskedFor || isGiven || isRequestedProduction
+	isGiven := means(path.Base(r.path)) || r == &s.named && slices.ContainsFunc(r.imported.Places, means)
+	isRequestedProduction := r.imported.IsForProduction() && means("production")
+	return r.imported.IsAskedFor || isGiven || isRequestedProduction
 }
 
 // chooseAll is the last resort when no description has workloads. It reads every manifest, including those that
@@ -132,12 +137,12 @@ func (s *search) chooseAll() {
 		all := discovery.Plain(plain...)
 		if len(s.readingOf(all).workloads) > 0 {
 			r.chosen, r.Unlisted = all, nil
-			s.gap(Gap{Name: "fragments", Text: "These files were read, although they may be only parts of a system: " + shown(all.Places) + "."})
+			s.gap(Gap{Name: "fragments", Text: "These files were read, although they may be only parts of a system: " + pathList(all.Places) + "."})
 		}
 	}
 }
 
-// join merges the descriptions chosen for all roots, and sets root.taken. Manifests and Compose are never mixed.
+// join merges the descriptions chosen for all roots, and sets root.imported. Manifests and Compose are never mixed.
 func (s *search) join() *discovery.Description {
 	all := &discovery.Description{Form: s.form()}
 	var parts []*discovery.Description
@@ -152,7 +157,7 @@ func (s *search) join() *discovery.Description {
 		}
 		if redefinesService := isCompose(d) && d.Overlaps(all); !redefinesService {
 			all.Add(d)
-			r.taken, parts = d, append(parts, d)
+			r.imported, parts = d, append(parts, d)
 		}
 	}
 	if len(parts) == 1 {
@@ -163,15 +168,15 @@ func (s *search) join() *discovery.Description {
 
 // take adds a description to the sources, which may hold what earlier searches found.
 func (s *search) take(d *discovery.Description) {
-	s.ready = nil
+	s.cachedReading = nil
 	if isCompose(d) {
-		s.ready = s.readingOf(d)
-		s.project = s.ready.project
-		s.fail(s.ready.err)
+		s.cachedReading = s.readingOf(d)
+		s.project = s.cachedReading.project
+		s.fail(s.cachedReading.err)
 		return
 	}
 	if s.project == nil && s.Manifests.IsEmpty() {
-		s.ready = s.readingOf(d)
+		s.cachedReading = s.readingOf(d)
 	}
 	s.Manifests.Add(d.Objects())
 }

@@ -7,6 +7,9 @@ import (
 	"nines/experiments/internal/importer/appconfig"
 )
 
+// This file collects files such as application.yml. A root is a directory that the user gave, or all individually
+// named files. The tier likely excludes tests, examples and vendored code.
+
 // readConfigs adds the application configuration files of a root. A .env file that the deployment refers to is
 // skipped, because it has been read as part of the deployment.
 func (s *search) readConfigs(r *root) {

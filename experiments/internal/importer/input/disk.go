@@ -69,7 +69,7 @@ func (d *disk) admit(name string) (entry, error) {
 	case err != nil && strings.Contains(name, "://"):
 		return entry{}, errors.New("an import reads only files and contacts nothing; download what the URL names, and give the file")
 	case err != nil:
-		return entry{}, plain(name, err)
+		return entry{}, pathError(name, err)
 	}
 	e := entry{path: filepath.ToSlash(name), real: d.resolve(name), mode: info.Mode().Type(), size: info.Size()}
 	if clean := path.Clean(e.path); clean != "-" && d.resolve(clean) == e.real {
@@ -147,8 +147,8 @@ func (d *disk) entries(dir entry) ([]entry, error) {
 
 func (d *disk) open(file entry) (io.ReadSeekCloser, error) { return os.Open(file.path) }
 
-// plain leaves the name of the system call out of an error.
-func plain(path string, err error) error {
+// pathError leaves the name of the system call out of an error.
+func pathError(path string, err error) error {
 	if inner, ok := errors.AsType[*fs.PathError](err); ok {
 		err = inner.Err
 	}

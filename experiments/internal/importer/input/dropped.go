@@ -9,6 +9,8 @@ import (
 	"strings"
 )
 
+// This file serves files that the user dragged into the browser, through the same interface (volume) as the disk.
+
 // dropped is a volume of files that are already open.
 type dropped struct {
 	files map[string]File

@@ -11,6 +11,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file reports gaps. A gap is a part of the system that may be missing from the import. A Choice merely tells
+// the user about an alternative. A description is a set of files that make up one deployment. Its Places name it in
+// output, and its Renderers are the helm or kubectl commands that it needs. A root is a directory that the user gave,
+// or all individually named files.
+
 const unreadableLead = "A part of the system may be in a file that cannot be read: "
 
 // reportGaps records everything that may belong to the system but was not read.
@@ -31,19 +36,19 @@ func (s *search) reportGaps(taken *discovery.Description) {
 		}
 	}
 	if taken.Doubtful != nil {
-		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in files that were excluded as an alternative: " + shown(taken.Doubtful) + "."})
+		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in files that were excluded as an alternative: " + pathList(taken.Doubtful) + "."})
 	}
 	if s.damaged != nil && s.traces != nil {
 		s.gap(Gap{Name: "traces", Text: "Some traces cannot be read: " + s.damaged[0].Error() + "."})
 	}
 }
 
-// considered returns the descriptions whose problems are reported: the first few in r.passed, and the imported
-// one.
+// considered returns the descriptions whose problems are reported: the first few in r.withoutWorkloads, and the
+// imported one.
 func (r *root) considered() []*discovery.Description {
-	all := slices.Clone(r.passed[:min(len(r.passed), problemsMax)])
-	if r.taken != nil && !slices.Contains(all, r.taken) {
-		all = append(all, r.taken)
+	all := slices.Clone(r.withoutWorkloads[:min(len(r.withoutWorkloads), problemsMax)])
+	if r.imported != nil && !slices.Contains(all, r.imported) {
+		all = append(all, r.imported)
 	}
 	return all
 }
@@ -57,7 +62,7 @@ func (s *search) reportProfiles(r *root, d *discovery.Description) {
 	if !hasInactive || !needsProfile {
 		return
 	}
-	gap := Gap{Name: "profiles", Text: "A part of the system may be in services that only --profile starts: " + shownNames(read.project.Inactive) + "."}
+	gap := Gap{Name: "profiles", Text: "A part of the system may be in services that only --profile starts: " + quotedNames(read.project.Inactive) + "."}
 	if !slices.Contains(d.Places, stdinName) {
 		gap.Command = s.command(r, d) + " --profile " + shell.Quote(compose.AllProfiles)
 	}
@@ -67,7 +72,7 @@ func (s *search) reportProfiles(r *root, d *discovery.Description) {
 // reportChart records a gap for the best Helm chart, with the command that renders and imports it.
 func (s *search) reportChart(r *root) {
 	chart, all := r.Charts[0], &discovery.Description{}
-	text := "A part of the system may be in a Helm chart, which must be rendered first: " + shown(chart.Places) + "."
+	text := "A part of the system may be in a Helm chart, which must be rendered first: " + pathList(chart.Places) + "."
 	switch {
 	case r.chosen == nil || isCompose(r.chosen):
 	case chart.AddsTo(r.chosen, s):
@@ -87,7 +92,7 @@ func (s *search) reportChanges(r *root, d *discovery.Description) {
 	for _, renderer := range d.Renderers {
 		dirs, matters = append(dirs, renderer.Dir), matters || renderer.Matters
 	}
-	text := "The changes that a kustomization makes were not applied: " + shown(dirs) + "."
+	text := "The changes that a kustomization makes were not applied: " + pathList(dirs) + "."
 	if matters {
 		s.gap(Gap{"kustomization", text, s.command(r, d)})
 	} else if dirs != nil {
@@ -118,7 +123,7 @@ func (s *search) reportDamage(d *discovery.Description) {
 	}
 	text := unreadableLead + first.Error() + "."
 	if len(damaged) > 1 {
-		text += " These files cannot be read either: " + shown(damaged[1:]) + "."
+		text += " These files cannot be read either: " + pathList(damaged[1:]) + "."
 	}
 	s.gap(Gap{Name: "unreadable", Text: text})
 }
@@ -130,7 +135,7 @@ func (s *search) reportStores(r *root, taken *discovery.Description) {
 	for i, d := range r.Readable {
 		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken)
 		isComparable := i == firstProject || isOtherEnvironment
-		if d == r.taken || !isComparable {
+		if d == r.imported || !isComparable {
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(s.readingOf(d).workloads), func(w workload.Workload) bool { return s.isOptional(w.Name, d) })
@@ -145,7 +150,7 @@ func (s *search) reportStores(r *root, taken *discovery.Description) {
 // isOptional reports whether a service is inactive in the imported project, and other was read with a guessed
 // profile. Its presence in other is then no evidence that it is needed.
 func (s *search) isOptional(service string, other *discovery.Description) bool {
-	return s.project != nil && slices.Contains(s.project.Inactive, service) && s.readingOf(other).isGuess()
+	return s.project != nil && slices.Contains(s.project.Inactive, service) && s.readingOf(other).isProfileGuessed()
 }
 
 // StoresOnlyIn returns a gap for the stores in other whose product the taken workloads neither run nor call.
@@ -163,5 +168,5 @@ func StoresOnlyIn(other, taken []workload.Workload) (gap Gap, found bool) {
 			lacking = append(lacking, w.Name)
 		}
 	}
-	return Gap{Name: "stores", Text: "Only an alternative that was not read has these stores: " + shownNames(lacking) + "."}, lacking != nil
+	return Gap{Name: "stores", Text: "Only an alternative that was not read has these stores: " + quotedNames(lacking) + "."}, lacking != nil
 }

@@ -36,13 +36,13 @@ type unpacked struct {
 	err         error // the content cannot be trusted
 }
 
-// counted is a reader that reports the size of each read.
-type counted struct {
+// countingReader is a reader that reports the size of each read.
+type countingReader struct {
 	io.Reader
 	count func(n int)
 }
 
-func (c counted) Read(p []byte) (int, error) {
+func (c countingReader) Read(p []byte) (int, error) {
 	n, err := c.Reader.Read(p)
 	c.count(n)
 	return n, err
@@ -51,7 +51,7 @@ func (c counted) Read(p []byte) (int, error) {
 // unpack removes up to layersMax layers of gzip. The result is non-nil even after an error.
 func unpack(r io.Reader) (*unpacked, error) {
 	u := &unpacked{credit: creditMax}
-	u.content = counted{r, func(n int) { u.credit = min(u.credit+RatioMax*n, creditMax) }}
+	u.content = countingReader{r, func(n int) { u.credit = min(u.credit+RatioMax*n, creditMax) }}
 	for range layersMax {
 		in := bufio.NewReader(u.content)
 		magic, err := in.Peek(2)

@@ -44,7 +44,7 @@ var (
 	vendorNames = setOf("node_modules third_party third-party bower_components site-packages venv __pycache__")
 )
 
-func ending(file string) string { return strings.ToLower(path.Ext(file)) }
+func extension(file string) string { return strings.ToLower(path.Ext(file)) }
 
 func tierOf(file string, isDir bool) tier {
 	if !isDir {
@@ -60,10 +60,10 @@ func tierOf(file string, isDir bool) tier {
 }
 
 func tierOfFile(name string) tier {
-	switch last := ending(name); {
+	switch last := extension(name); {
 	case otherEndings[last]:
 		return unlikely
-	case backupEndings[last] || backupEndings[ending(strings.TrimSuffix(name, last))]:
+	case backupEndings[last] || backupEndings[extension(strings.TrimSuffix(name, last))]:
 		return aside
 	}
 	return likely
@@ -77,17 +77,17 @@ func isHidden(name string) bool { return strings.HasPrefix(name, ".") && !hidden
 // suggestsSystem reports whether an entry's name suggests that it holds a part of the system.
 func suggestsSystem(file string) bool {
 	isInDeployment := discovery.IsForDeployment(path.Base(file)) || discovery.IsForDeployment(path.Base(path.Dir(file)))
-	return yamlEndings[ending(file)] || isInDeployment && ending(file) == ""
+	return yamlEndings[extension(file)] || isInDeployment && extension(file) == ""
 }
 
 // namedMax is the number of paths or names that a sentence spells out. The rest are counted.
 const namedMax = 5
 
-// shownNames lists the names of workloads for a sentence, in quotes.
-func shownNames(names []string) string { return words.Some(words.Quoted(names), namedMax) }
+// quotedNames lists the names of workloads for a sentence, in quotes.
+func quotedNames(names []string) string { return words.Some(words.Quoted(names), namedMax) }
 
-// shown lists paths for a sentence, made safe to print.
-func shown(paths []string) string {
+// pathList lists paths for a sentence, made safe to print.
+func pathList(paths []string) string {
 	paths = slices.Clone(paths)
 	for i := range min(len(paths), namedMax+1) {
 		paths[i] = untrusted.Path(paths[i])

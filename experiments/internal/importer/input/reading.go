@@ -10,6 +10,8 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file converts descriptions to workloads. A description is a set of files that make up one deployment.
+
 // reading is the result of converting a description to workloads.
 type reading struct {
 	workloads []workload.Workload
@@ -34,12 +36,12 @@ func (s *search) readingOf(d *discovery.Description) *reading {
 	return r
 }
 
-func (r *reading) isGuess() bool { return r.project != nil && r.project.IsProfileGuessed }
+func (r *reading) isProfileGuessed() bool { return r.project != nil && r.project.IsProfileGuessed }
 
 // startsApplication reports whether the description runs application code, not just stores and tools, without a
 // guessed profile.
 func (r *reading) startsApplication() bool {
-	return !r.isGuess() && slices.ContainsFunc(r.workloads, workload.Workload.IsApplication)
+	return !r.isProfileGuessed() && slices.ContainsFunc(r.workloads, workload.Workload.IsApplication)
 }
 
 // loadProject loads the Compose files of a description. Several joined projects are loaded as includes of one file.

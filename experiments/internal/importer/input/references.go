@@ -19,7 +19,7 @@ var errNoText = errors.New("it is not a regular file, or is too large")
 func (s *search) text(name string) ([]byte, error) {
 	e, err := s.volume.find(name)
 	if errors.Is(err, errOutside) && path.Base(name) == ".env" {
-		s.note("skipped links that lead outside the given paths: " + shown([]string{name}))
+		s.note("skipped links that lead outside the given paths: " + pathList([]string{name}))
 	}
 	if err != nil || !e.mode.IsRegular() {
 		return nil, cmp.Or(err, errNoText)

@@ -13,6 +13,11 @@ import (
 	"nines/experiments/internal/importer/discovery"
 )
 
+// This file walks directories. A root is a directory that the user gave, or all individually named files. Entries are
+// searched in tiers: likely, aside (tests and examples), unlikely (code), and outside (links that leave the given
+// paths). The sniffer checks cheaply whether a file is worth parsing. A description is a set of files that make up
+// one deployment.
+
 // scan reads the files of one tier below a root, and updates the root's chosen description. Links are followed
 // last, so that a file is reported under its real path.
 func (s *search) scan(r *root, t tier) {
@@ -90,7 +95,7 @@ func (s *search) enter(r *root, dir entry, t tier) []entry {
 	s.seen[dir.real], s.seen[cmp.Or(dir.link, dir.real)] = true, true
 	all, err := s.volume.entries(dir)
 	if err != nil && dir.path == r.path {
-		s.fail(plain(dir.path, err))
+		s.fail(pathError(dir.path, err))
 	} else if err != nil {
 		s.unopened = append(s.unopened, dir.path)
 	}
@@ -109,7 +114,7 @@ func (s *search) enter(r *root, dir entry, t tier) []entry {
 func (s *search) isPromising(e entry, t tier) bool {
 	file, err := s.volume.open(e)
 	if err != nil {
-		return dataEndings[ending(e.path)] // so that the error is reported
+		return dataEndings[extension(e.path)] // so that the error is reported
 	}
 	defer file.Close()
 	isRejectedEarly := t < unlikely && s.sniffer.looksForeign(e.path, file)
@@ -125,10 +130,10 @@ func (s *search) isPromising(e entry, t tier) bool {
 func (s *search) readFound(r *root, e entry, t tier) {
 	f, err := s.readEntry(e)
 	isDamaged := err != nil || f != nil && f.Problem != nil
-	mayOnlyQuote := !dataEndings[ending(e.path)] && (f == nil || !templateEndings[ending(e.path)])
+	mayOnlyQuote := !dataEndings[extension(e.path)] && (f == nil || !templateEndings[extension(e.path)])
 	isOutsideCompose := f != nil && f.Form == discovery.Compose && t == outside
 	switch {
-	case isForeign(err), isDamaged && mayOnlyQuote, isOutsideCompose:
+	case isUnsupportedFile(err), isDamaged && mayOnlyQuote, isOutsideCompose:
 		s.skipped = append(s.skipped, e.path)
 	case f != nil:
 		r.files = append(r.files, f)
@@ -146,14 +151,14 @@ func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 		return f, nil
 	}
 	if file, failure := s.volume.open(e); failure != nil {
-		err = plain(e.path, failure)
+		err = pathError(e.path, failure)
 	} else {
 		defer file.Close()
-		f, err = s.read(e.path, counted{file, s.meter.count})
+		f, err = s.read(e.path, countingReader{file, s.meter.count})
 	}
 	_, hasTraces := errors.AsType[damagedTraces](err)
-	isUnreadable := err != nil && !isForeign(err) && !hasTraces
-	if isUnreadable && yamlEndings[ending(strings.TrimSuffix(e.path, ".gz"))] {
+	isUnreadable := err != nil && !isUnsupportedFile(err) && !hasTraces
+	if isUnreadable && yamlEndings[extension(strings.TrimSuffix(e.path, ".gz"))] {
 		f, err = &discovery.File{Path: e.path, Form: discovery.FormByName(e.path), Problem: err}, nil
 	}
 	s.parsed[e.path] = f

@@ -10,6 +10,10 @@ import (
 	"nines/experiments/internal/importer/discovery"
 )
 
+// This file drives the search for input. A description is a set of files that make up one deployment. Tiers rank
+// directory entries from likely to unlikely to describe the system. A volume is the disk, or the files dropped into a
+// browser.
+
 const stdinName = "standard input"
 
 // search is the state of one call to Read, ReadPaths or ReadFiles.
@@ -23,16 +27,16 @@ type search struct {
 	dirs        []*root
 	isUnordered bool // the order of the named files means nothing
 
-	seen     map[string]bool            // the real paths of directories, named files and traces
-	parsed   map[string]*discovery.File // by path
-	refused  map[string]error           // named files of no known form, by path
-	referred map[string]bool            // the paths that were read because a file names them
-	readings map[*discovery.Description]*reading
-	traces   []string // the paths of the trace files that were read
-	skipped  []string // files of no known form
-	damaged  []error  // of traces
-	unopened []string // directories and links that cannot be read
-	err      error    // ends the search
+	seen         map[string]bool            // the real paths of directories, named files and traces
+	parsed       map[string]*discovery.File // by path
+	unrecognized map[string]error           // named files of no known form, by path
+	referred     map[string]bool            // the paths that were read because a file names them
+	readings     map[*discovery.Description]*reading
+	traces       []string // the paths of the trace files that were read
+	skipped      []string // files of no known form
+	damaged      []error  // of traces
+	unopened     []string // directories and links that cannot be read
+	err          error    // ends the search
 }
 
 // root is a directory that was given, or all named files.
@@ -42,14 +46,14 @@ type root struct {
 	files   []*discovery.File
 	configs []string // the paths of the applications' own configuration
 	discovery.Found
-	chosen *discovery.Description   // the best description with workloads, or nil
-	taken  *discovery.Description   // the description that is finally imported, or nil; see search.join
-	passed []*discovery.Description // ranked above chosen, but without readable workloads
+	chosen           *discovery.Description   // the best description with workloads, or nil
+	imported         *discovery.Description   // the description that is finally imported, or nil; see search.join
+	withoutWorkloads []*discovery.Description // ranked above chosen, but without readable workloads
 }
 
 func newSearch(s *Sources, v volume) *search {
 	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*discovery.File{},
-		refused: map[string]error{}, referred: map[string]bool{}, readings: map[*discovery.Description]*reading{}}
+		unrecognized: map[string]error{}, referred: map[string]bool{}, readings: map[*discovery.Description]*reading{}}
 }
 
 // add reads a file that the user gave. A directory is only queued, so that a file given both ways counts as listed
@@ -62,11 +66,11 @@ func (s *search) add(given entry) {
 	s.seen[given.real] = true
 	file, err := s.volume.open(given)
 	if err != nil {
-		s.fail(plain(given.path, err))
+		s.fail(pathError(given.path, err))
 		return
 	}
 	defer file.Close()
-	s.addNamed(given.path, counted{file, s.meter.count})
+	s.addNamed(given.path, countingReader{file, s.meter.count})
 }
 
 // addNamed reads a file that the user listed. An unrecognized file is not yet an error, because another file may
@@ -76,8 +80,8 @@ func (s *search) addNamed(name string, r io.Reader) {
 		return
 	}
 	switch f, err := s.read(name, r); {
-	case isForeign(err):
-		s.refused[name] = err
+	case isUnsupportedFile(err):
+		s.unrecognized[name] = err
 	case err != nil:
 		s.fail(err)
 	case f == nil:
@@ -93,7 +97,7 @@ func (s *search) addNamed(name string, r io.Reader) {
 
 func (s *search) fail(err error) { s.err = cmp.Or(s.err, err) }
 
-func isForeign(err error) bool {
+func isUnsupportedFile(err error) bool {
 	_, is := errors.AsType[foreign](err)
 	return is
 }

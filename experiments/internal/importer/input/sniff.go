@@ -55,7 +55,7 @@ func (s *sniffer) looksForeign(name string, r io.ReadSeeker) bool {
 	}
 	n, _ := r.Read(s.head[:glanceSize])
 	head := s.head[:n]
-	hasLongHeader := n == glanceSize && yamlEndings[ending(name)] && isMostlyComments(head)
+	hasLongHeader := n == glanceSize && yamlEndings[extension(name)] && isMostlyComments(head)
 	hidesKeys := bytes.HasPrefix(head, []byte(gzipMagic)) || hasLongHeader
 	if !hidesKeys && marksOf(head) == 0 {
 		return true
@@ -79,7 +79,7 @@ func (s *sniffer) isPromising(name string, r io.Reader) bool {
 	case bytes.HasPrefix(head, []byte(gzipMagic)):
 		return s.isPromisingPacked(io.MultiReader(bytes.NewReader(head), r))
 	}
-	if n == headSize && yamlEndings[ending(name)] { // objects may follow long comments or data
+	if n == headSize && yamlEndings[extension(name)] { // objects may follow long comments or data
 		rest, _ := io.ReadAll(io.LimitReader(r, manifests.BytesMax))
 		head = append(head, rest...)
 	}

@@ -26,8 +26,8 @@ type Sources struct {
 
 	HasEnvironment bool // the files that were taken are those of Environment
 
-	project *compose.Project
-	ready   *reading // the cached result for the first call to Workloads, or nil
+	project       *compose.Project
+	cachedReading *reading // the cached result for the first call to Workloads, or nil
 }
 
 // Choice tells the user about one of several descriptions of a system, and whether it was read.
@@ -47,8 +47,8 @@ type Gap struct {
 // Workloads returns the workloads sorted by name, and notes on what was ignored or approximated. The caller may
 // modify them: the search's cached result is returned only once, and later calls rebuild it.
 func (s *Sources) Workloads() ([]workload.Workload, []string) {
-	if r := s.ready; r != nil {
-		s.ready = nil
+	if r := s.cachedReading; r != nil {
+		s.cachedReading = nil
 		return r.workloads, r.notes
 	}
 	if s.project != nil {
@@ -78,7 +78,7 @@ func (s *Sources) ReadPaths(paths []string, stdin io.Reader, progress func(done,
 	}
 	for _, given := range d.given {
 		if given.path == "-" {
-			search.addNamed(stdinName, counted{stdin, search.meter.count})
+			search.addNamed(stdinName, countingReader{stdin, search.meter.count})
 		} else {
 			search.add(given)
 		}

@@ -10,6 +10,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file reports what was read and skipped. A description is a set of files that make up one deployment. A root is
+// a directory that the user gave, or all individually named files. Its waiting entries were never searched: those in
+// the tier aside are tests and examples, and those in outside are links that leave the given paths. A gap is a part
+// of the system that may be missing from the import.
+
 // These limits keep the report short.
 const (
 	choicesMax  = 6 // alternatives with a command
@@ -23,13 +28,13 @@ var formNames = map[discovery.Form]string{
 	discovery.Chart:     "the Helm chart",
 }
 
-func title(d *discovery.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
+func title(d *discovery.Description) string { return formNames[d.Form] + " in " + pathList(d.Places) }
 
 // command returns the shell command that repeats the import with d in place of what was imported from r.
 func (s *search) command(r *root, d *discovery.Description) string {
 	all := &discovery.Description{}
 	for _, other := range s.roots() {
-		part := other.taken
+		part := other.imported
 		if other == r || part == nil {
 			continue
 		}
@@ -97,7 +102,7 @@ func (s *search) reportChoices(taken *discovery.Description) {
 		}
 	}
 	if more != nil {
-		others = append(others, Choice{Text: "Further alternatives: " + shown(more) + "."})
+		others = append(others, Choice{Text: "Further alternatives: " + pathList(more) + "."})
 	}
 	hadChoice := others != nil || s.named.chosen == nil
 	if s.isAnyChosen() && hadChoice {
@@ -110,8 +115,8 @@ func (s *search) reportChoices(taken *discovery.Description) {
 
 // alternatives returns the descriptions that were not imported, starting with the best one of another form.
 func (r *root) alternatives() []*discovery.Description {
-	isConsidered := func(d *discovery.Description) bool { return d == r.taken || slices.Contains(r.passed, d) }
-	hasOtherForm := func(d *discovery.Description) bool { return r.taken != nil && d.Form != r.taken.Form }
+	isConsidered := func(d *discovery.Description) bool { return d == r.imported || slices.Contains(r.withoutWorkloads, d) }
+	hasOtherForm := func(d *discovery.Description) bool { return r.imported != nil && d.Form != r.imported.Form }
 	all := slices.DeleteFunc(slices.Clone(r.Readable), isConsidered)
 	if i := slices.IndexFunc(all, hasOtherForm); i > 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
@@ -153,7 +158,7 @@ func (s *search) reportSkipped() {
 	}
 	unread := slices.DeleteFunc(slices.Concat(links, s.unopened), func(name string) bool { return !suggestsSystem(name) })
 	if len(unread) > 0 {
-		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in files that cannot be opened or lie outside the given paths: " + shown(unread) + "."})
+		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in files that cannot be opened or lie outside the given paths: " + pathList(unread) + "."})
 	}
 }
 
@@ -165,13 +170,13 @@ func (s *search) notePaths(text string, paths []string) {
 	for _, name := range paths {
 		switch {
 		case s.referred[name]:
-		case yamlEndings[ending(name)]:
+		case yamlEndings[extension(name)]:
 			first = append(first, name)
 		default:
 			rest = append(rest, name)
 		}
 	}
 	if all := append(first, rest...); len(all) > 0 {
-		s.note(text + ": " + shown(all))
+		s.note(text + ": " + pathList(all))
 	}
 }

@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file resolves host names. A system's members are its controllers, such as Deployments. An address IsLink if it
+// is only displayed or listened on, and IsOfBackend if it seems to belong to an API or store.
+
 // host is one system that the name of a Service resolves to in a namespace.
 type host struct {
 	namespace string
@@ -57,10 +60,10 @@ func (c *cluster) lookUp(name, namespace string) []*system {
 	return near
 }
 
-// reach is the workload.Resolver for the pods of s. It tries, in order: a store in the same pod, an operator's
+// resolveAddress is the workload.Resolver for the pods of s. It tries, in order: a store in the same pod, an operator's
 // Secret, a Service, the host of an Ingress, and a Service without a selector. Returning s itself means that the
 // address is accounted for but is not a call.
-func (s *system) reach(a workload.Address) (found []*workload.Workload, alias string) {
+func (s *system) resolveAddress(a workload.Address) (found []*workload.Workload, alias string) {
 	if a.IsLocal() && s.hasStoreInPod() {
 		return []*workload.Workload{&s.Workload}, ""
 	}
@@ -71,8 +74,8 @@ func (s *system) reach(a workload.Address) (found []*workload.Workload, alias st
 		}
 	}
 	for _, callee := range s.cluster.resolve(a.Host, s.Namespace) {
-		s.doubtOnlyStandby(callee, a.Host)
-		s.mention(callee, s.namespaceOf(a.Host))
+		s.askAboutOnlyStandby(callee, a.Host)
+		s.recordCalleeNamespace(callee, s.namespaceOf(a.Host))
 		found = append(found, &callee.Workload)
 	}
 	if found != nil {
@@ -116,7 +119,7 @@ func (s *system) beyondService(host string) (found []*workload.Workload, alias s
 	if service == nil || service.Spec.Selector != nil {
 		return nil, ""
 	}
-	s.cluster.followed[service] = true
+	s.cluster.calledExternalServices[service] = true
 	alias = cmp.Or(strings.ToLower(string(service.Spec.Service.ExternalName)), name+".endpoints")
 	for _, callee := range s.cluster.resolve(alias, s.Namespace) {
 		found = append(found, &callee.Workload)
@@ -125,5 +128,5 @@ func (s *system) beyondService(host string) (found []*workload.Workload, alias s
 }
 
 func (s *system) hasStoreInPod() bool {
-	return slices.ContainsFunc(s.lead().pod().Containers, func(c container) bool { return c.product() != "" })
+	return slices.ContainsFunc(s.largestMember().pod().Containers, func(c container) bool { return c.product() != "" })
 }

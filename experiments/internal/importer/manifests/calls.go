@@ -12,6 +12,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file finds dependencies. A system's members are its controllers, such as Deployments. Follow searches settings
+// for addresses, and records them as calls or as Outside (external) stores. Miss records a missing call: a possible
+// dependency that becomes a question for the user. Product is the kind of a store or broker, and "" for a service.
+
 // findCalls builds the call graph from the addresses in the containers' configuration. All systems are identified
 // first, because the meaning of an address depends on the role of its target.
 func (c *cluster) findCalls() {
@@ -20,14 +24,14 @@ func (c *cluster) findCalls() {
 	}
 	for _, s := range c.systems {
 		for _, o := range s.members {
-			s.Follow(s.settings(o.pod()), s.reach)
+			s.Follow(s.settings(o.pod()), s.resolveAddress)
 			s.followInitContainers(o.pod())
-			s.missInjected(o)
+			s.askAboutInjected(o)
 		}
-		s.Follow(s.authURLs, s.reach)
+		s.Follow(s.authURLs, s.resolveAddress)
 	}
 	for _, s := range c.systems {
-		s.missNamesakes()
+		s.askAboutOtherNamespaces()
 	}
 	workload.Conclude(c.workloads())
 }
@@ -43,7 +47,7 @@ func (c *cluster) workloads() (all []*workload.Workload) {
 func (s *system) followInitContainers(pod *podSpec) {
 	job := workload.Workload{Program: workload.Program{Role: workload.Job}}
 	for _, c := range pod.InitContainers {
-		job.Follow(s.variables(&c), s.reach)
+		job.Follow(s.variables(&c), s.resolveAddress)
 	}
 	s.DependsOn = append(s.DependsOn, job.Calls...)
 	s.Outside = append(s.Outside, job.Outside...)
@@ -58,10 +62,10 @@ func (s *system) followInitContainers(pod *podSpec) {
 // identify determines which program the system runs. It starts from the main container, and falls back on the
 // ports of the system's Services and on the system's name. It also counts Redis Sentinels in the pods.
 func (s *system) identify() {
-	main := s.lead().main().signs()
+	main := s.largestMember().mainContainer().evidence()
 	for _, service := range s.services {
 		for _, port := range service.Spec.Service.Ports {
-			if len(s.lead().main().Ports) == 0 {
+			if len(s.largestMember().mainContainer().Ports) == 0 {
 				main.Ports = append(main.Ports, strconv.Itoa(int(cmp.Or(port.TargetPort, port.Port))))
 			}
 		}
@@ -73,7 +77,7 @@ func (s *system) identify() {
 	s.Image = main.Image
 	s.Failover = s.Failover || main.Elects(s.Product)
 	for _, o := range s.members {
-		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.signs()).Role == workload.Sentinel }) {
+		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.evidence()).Role == workload.Sentinel }) {
 			s.Sentinels += int64(o.replicas())
 		}
 	}
@@ -120,10 +124,10 @@ var certificates = regexp.MustCompile(`(^|[-.])(ca|certs?|crt|tls|ssl|keystore|t
 func (s *system) configMap(name string) (all []workload.Setting) {
 	m := s.cluster.find("ConfigMap", s.Namespace, name)
 	if m == nil {
-		s.missSource("ConfigMap", name)
+		s.askAboutAbsentSource("ConfigMap", name)
 		return nil
 	}
-	env := s.environment(s.lead().main())
+	env := s.environment(s.largestMember().mainContainer())
 	for _, key := range slices.Sorted(maps.Keys(m.Data)) {
 		all = append(all, workload.Setting{Name: key, Value: env.expand(m.Data[key])})
 	}
@@ -137,7 +141,7 @@ func (s *system) secret(name string) (all []workload.Setting) {
 	}
 	secret := s.cluster.find("Secret", s.Namespace, name)
 	if secret == nil {
-		s.missSource("Secret", name)
+		s.askAboutAbsentSource("Secret", name)
 		return nil
 	}
 	for _, key := range secret.SecretKeys {
@@ -159,8 +163,9 @@ func (s *system) mountedSecret(name string) []workload.Setting {
 	return files
 }
 
-// missSource records that a ConfigMap or Secret is not in the manifests, unless its name suggests certificates.
-func (s *system) missSource(kind, name string) {
+// askAboutAbsentSource records that a ConfigMap or Secret is not in the manifests, unless its name suggests
+// certificates.
+func (s *system) askAboutAbsentSource(kind, name string) {
 	if name != "" && !certificates.MatchString(name) {
 		s.Miss(workload.MissingCall{Name: kind + "-" + name, Why: fmt.Sprintf("the %s %q is not in the files, and may hold addresses", kind, name)})
 	}
@@ -172,7 +177,7 @@ func (s *system) callStoreOf(secret string) bool {
 	store := s.cluster.storeOfSecret(s.Namespace, secret)
 	if store != nil {
 		s.Call(&store.Workload)
-		s.mention(store, s.Namespace)
+		s.recordCalleeNamespace(store, s.Namespace)
 	}
 	return store != nil
 }

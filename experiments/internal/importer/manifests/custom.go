@@ -8,6 +8,9 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
+// This file reads resources with their own schemas. Each read function fills in o and returns any further objects
+// that the resource implies. Operated describes what the operator creates, such as Services and Secrets.
+
 // A translator decodes a resource with its own schema into o, whose Kind and Metadata are already set. It returns
 // any further objects that the resource implies, such as a connection pooler. Invalid fields are treated as unset.
 type translator func(n *yaml.Node, o *object) (more []*object)
@@ -41,19 +44,19 @@ var translators = map[groupKind]translator{
 	{"redis.redis.opstreelabs.in", "RedisReplication"}:       readOpsTreeRedis,
 }
 
-// other handles a resource that is not listed in kinds: it is translated if possible, and otherwise counted as
-// unread. An unread resource that requests may depend on leaves a placeholder for missUnread.
-func (r *reader) other(n *yaml.Node, k groupKind) {
+// readOtherKind handles a resource that is not listed in kinds: it is translated if possible, and otherwise counted as
+// unread. An unread resource that requests may depend on leaves a placeholder for askAboutUnread.
+func (r *reader) readOtherKind(n *yaml.Node, k groupKind) {
 	o := &object{Kind: k.kind, Metadata: decodeLeniently[struct{ Metadata metadata }](n).Metadata}
-	if !objectName.MatchString(o.Metadata.Namespace) {
+	if !validObjectName.MatchString(o.Metadata.Namespace) {
 		o.Metadata.Namespace = ""
 	}
-	if translate := translators[k]; translate != nil && objectName.MatchString(o.Metadata.Name) {
+	if translate := translators[k]; translate != nil && validObjectName.MatchString(o.Metadata.Name) {
 		r.objects = append(append(r.objects, o), translate(n, o)...)
 		return
 	}
 	r.unread = append(r.unread, k.String())
-	if k.kind == "Job" && objectName.MatchString(o.Metadata.Name) { // not a workload, but a migration reveals a store's address
+	if k.kind == "Job" && validObjectName.MatchString(o.Metadata.Name) { // not a workload, but a migration reveals a store's address
 		o.Spec.Controller = specOf[controllerSpec](n)
 		r.objects = append(r.objects, o)
 	}
@@ -92,7 +95,7 @@ func readKnative(n *yaml.Node, o *object) []*object {
 	labels := o.Metadata.Labels
 	visibility := cmp.Or(labels["networking.knative.dev/visibility"], labels["serving.knative.dev/visibility"])
 	o.Spec.Controller.Replicas = &least
-	o.Operated = &operated{Services: o.suffixed(""), Label: "serving.knative.dev/service", Exposed: visibility != "cluster-local",
+	o.Operated = &operated{Services: o.namesWithSuffixes(""), Label: "serving.knative.dev/service", Exposed: visibility != "cluster-local",
 		Note: "Knative's autoscaler, cold starts and revisions are not read"}
 	return nil
 }

@@ -8,6 +8,10 @@ import (
 	"time"
 )
 
+// This file writes the `deploy` key. A system's members are its controllers, such as Deployments. The methods of keys
+// take (key, value, default) and, for numbers and times, a maximum; they omit a default value. group takes (key,
+// shorthand key, nested keys). A quota is a number or percentage of pods.
+
 // Defaults of Kubernetes, which are also the defaults of the scenario's deploy keys.
 const (
 	defaultProbePeriod      count = 10 // seconds
@@ -29,7 +33,7 @@ var (
 
 // deploy builds the system's deploy key: probes, shutdown, rollout, disruption budget and scheduling.
 func (s *system) deploy() *keys {
-	k, main := s.keys(), s.lead().main()
+	k, main := s.keys(), s.largestMember().mainContainer()
 	s.probe(k, "readiness", main.ReadinessProbe)
 	s.probe(k, "liveness", main.LivenessProbe)
 	s.probe(k, "startup", main.StartupProbe)
@@ -48,25 +52,26 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 		return
 	}
 	k := s.keys()
-	k.time("period", cmp.Or(p.PeriodSeconds, defaultProbePeriod).seconds(), defaultProbePeriod.seconds(), day)
+	k.time("period", cmp.Or(p.PeriodSeconds, defaultProbePeriod).seconds(), defaultProbePeriod.seconds(), durationMax)
 	if !p.Action.TCPSocket { // a TCP probe completes immediately
-		k.time("timeout", cmp.Or(p.TimeoutSeconds, defaultProbeTimeout).seconds(), defaultProbeTimeout.seconds(), day)
+		k.time("timeout", cmp.Or(p.TimeoutSeconds, defaultProbeTimeout).seconds(), defaultProbeTimeout.seconds(), durationMax)
 	}
 	if neverFails := p.Action.TCPSocket && name == "readiness"; !neverFails {
 		k.number("failure-threshold", p.FailureThreshold, defaultFailureThreshold, thresholdMax)
 	}
 	if name == "readiness" {
-		k.number("success-threshold", p.SuccessThreshold, 1, thresholdMax)
+		const defaultSuccessThreshold = 1
+		k.number("success-threshold", p.SuccessThreshold, defaultSuccessThreshold, thresholdMax)
 	}
-	k.time("initial-delay", p.InitialDelaySeconds.seconds(), 0, day)
+	k.time("initial-delay", p.InitialDelaySeconds.seconds(), zeroByDefault, durationMax)
 	exec := p.Action.Exec
 	if p.Action.TCPSocket {
-		k.text("probe", "tcp", "")
+		k.text("probe", "tcp", noDefault)
 	} else if exec != nil && !requestCommand.MatchString(strings.Join(exec.Command, " ")) {
-		k.text("probe", "connect", "")
+		k.text("probe", "connect", noDefault)
 	}
 	if exec != nil {
-		s.guess("deploy."+name, "the probe runs a command")
+		s.markGuessed("deploy."+name, "the probe runs a command")
 	}
 	deploy.group(name, "period", k)
 }
@@ -74,19 +79,19 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 // shutdown writes the preStop delay and the termination grace period. The delay always ends before the grace
 // period.
 func (s *system) shutdown(k *keys) {
-	grace := valueOr(s.lead().pod().TerminationGracePeriodSeconds, defaultGracePeriod).seconds()
+	grace := valueOr(s.largestMember().pod().TerminationGracePeriodSeconds, defaultGracePeriod).seconds()
 	var pause time.Duration
-	if hook := s.lead().main().Lifecycle.PreStop; hook != nil {
+	if hook := s.largestMember().mainContainer().Lifecycle.PreStop; hook != nil {
 		pause = hook.pause()
-		s.noteIf(pause == 0, noKey+"a preStop hook that does not sleep")
+		s.noteIf(pause == 0, unsupportedNote+"a preStop hook that does not sleep")
 	}
 	if pause > 0 && pause >= min(grace, day) {
 		s.note("the preStop hook takes the whole grace period, so the kubelet cuts it short and adds 2s")
 		pause = min(grace, day-preStopExtension)
 		grace = pause + preStopExtension
 	}
-	k.time("pre-stop", pause, 0, day)
-	k.time("grace", grace, defaultGracePeriod.seconds(), day)
+	k.time("pre-stop", pause, zeroByDefault, durationMax)
+	k.time("grace", grace, defaultGracePeriod.seconds(), durationMax)
 }
 
 // pause returns how long a hook sleeps.
@@ -105,19 +110,19 @@ func (a *action) pause() (d time.Duration) {
 // rollout writes the update strategy. Every strategy is expressed as a rolling update: for example, blue-green is
 // a surge of 100% with no pod unavailable.
 func (s *system) rollout(k *keys) {
-	spec := s.lead().Spec.Controller
+	spec := s.largestMember().Spec.Controller
 	surge, unavailable := quota{25, "%"}, quota{25, "%"}
-	switch kind := s.lead().Kind; {
+	switch kind := s.largestMember().Kind; {
 	case kind == "StatefulSet" || kind == "DaemonSet":
 		surge, unavailable = quota{}, quota{Count: 1}
-		s.noteIf(spec.UpdateStrategy.Type == "OnDelete", noKey+"the update strategy OnDelete")
+		s.noteIf(spec.UpdateStrategy.Type == "OnDelete", unsupportedNote+"the update strategy OnDelete")
 	case spec.Strategy.Type == "Recreate":
 		surge, unavailable = quota{}, quota{100, "%"}
-		s.guess("deploy.max-unavailable", "approximates the Recreate strategy")
+		s.markGuessed("deploy.max-unavailable", "approximates the Recreate strategy")
 	case spec.Strategy.BlueGreen != nil:
 		surge, unavailable = quota{100, "%"}, quota{}
 	}
-	s.noteIf(s.lead().Kind == "Rollout", "the steps and analyses of a Rollout are not read: see deploy.canary")
+	s.noteIf(s.largestMember().Kind == "Rollout", "the steps and analyses of a Rollout are not read: see deploy.canary")
 	if r := cmp.Or(spec.Strategy.RollingUpdate, spec.Strategy.Canary, spec.UpdateStrategy.RollingUpdate); r != nil {
 		surge, unavailable = valueOr(r.MaxSurge, surge), valueOr(r.MaxUnavailable, unavailable)
 	}
@@ -125,21 +130,22 @@ func (s *system) rollout(k *keys) {
 		s.note("maxSurge and maxUnavailable are both 0, so max-unavailable is 1")
 		unavailable = quota{Count: 1}
 	}
-	k.quota("max-surge", surge, "25%")
-	k.quota("max-unavailable", unavailable, "25%")
+	const defaultQuota = "25%"
+	k.quota("max-surge", surge, defaultQuota)
+	k.quota("max-unavailable", unavailable, defaultQuota)
 	// min-ready is capped at half a day, so that twice its value is still a valid progress deadline.
 	ready := clamp(s, "min-ready", spec.MinReadySeconds.seconds(), 0, day/2)
 	deadline := cmp.Or(spec.ProgressDeadlineSeconds, defaultProgressDeadline).seconds()
 	if deadline <= ready { // as it may be for a StatefulSet, which has no deadline
 		deadline = 2 * ready
-		s.guess("deploy.progress-deadline", "it must be longer than min-ready")
+		s.markGuessed("deploy.progress-deadline", "it must be longer than min-ready")
 	}
-	k.time("min-ready", ready, 0, day)
-	k.time("progress-deadline", deadline, defaultProgressDeadline.seconds(), day)
+	k.time("min-ready", ready, zeroByDefault, durationMax)
+	k.time("progress-deadline", deadline, defaultProgressDeadline.seconds(), durationMax)
 }
 
-// findBudgets attaches each PodDisruptionBudget to the systems whose pods it selects.
-func (c *cluster) findBudgets() {
+// findDisruptionBudgets attaches each PodDisruptionBudget to the systems whose pods it selects.
+func (c *cluster) findDisruptionBudgets() {
 	for _, o := range c.objects["PodDisruptionBudget"] {
 		used := false
 		for _, s := range c.systems {
@@ -160,16 +166,16 @@ func (s *system) budget(deploy *keys) {
 	k := s.keys()
 	switch least, most := s.budgets[0].Spec.MinAvailable, s.budgets[0].Spec.MaxUnavailable; {
 	case most != nil:
-		k.quota("max-unavailable", *most, "")
+		k.quota("max-unavailable", *most, noDefault)
 	case least == nil:
 		return
 	case least.Unit == "" && least.Count > s.maxPods():
 		s.note("its PodDisruptionBudget requires more pods than the workload has, so min-available is 100%")
-		k.text("min-available", "100%", "")
+		k.text("min-available", "100%", noDefault)
 	default:
-		k.quota("min-available", *least, "")
+		k.quota("min-available", *least, noDefault)
 	}
-	deploy.group("budget", "", k)
+	deploy.group("budget", noShorthand, k)
 }
 
 // toleration writes how long a pod stays on an unreachable node before it is replaced. A pod that is never
@@ -177,18 +183,18 @@ func (s *system) budget(deploy *keys) {
 func (s *system) toleration(k *keys) {
 	const daySeconds = int64(day / time.Second)
 	wait := defaultToleration
-	for _, t := range s.lead().pod().Tolerations {
+	for _, t := range s.largestMember().pod().Tolerations {
 		coversUnreachable := t.Key == "node.kubernetes.io/unreachable" || t.Key == "" && t.Operator == "Exists"
 		if coversUnreachable && cmp.Or(t.Effect, "NoExecute") == "NoExecute" {
 			wait = count(max(0, min(valueOr(t.TolerationSeconds, daySeconds), daySeconds))).seconds()
 			break
 		}
 	}
-	staysPut := slices.Contains([]string{"StatefulSet", "DaemonSet", "Pod"}, s.lead().Kind)
+	staysPut := slices.Contains([]string{"StatefulSet", "DaemonSet", "Pod"}, s.largestMember().Kind)
 	isNeverReplaced := wait == day || staysPut || s.keepsDataOnNode()
 	if isNeverReplaced {
 		wait = day
-		s.guess("deploy.toleration", "its pods stay on an unreachable node until someone intervenes")
+		s.markGuessed("deploy.toleration", "its pods stay on an unreachable node until someone intervenes")
 	}
-	k.time("toleration", wait, defaultToleration, day)
+	k.time("toleration", wait, defaultToleration, durationMax)
 }

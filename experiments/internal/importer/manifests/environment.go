@@ -9,6 +9,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file expands container variables. A system's members are its controllers, such as Deployments.
+// workload.Unknown is the placeholder for a value that the files do not give.
+
 // ownNamespace is a placeholder in host names for the namespace of a pod whose manifest does not set one.
 const ownNamespace = "own--namespace"
 
@@ -61,7 +64,7 @@ func (s *system) variables(c *container) (all []workload.Setting) {
 
 // field returns a value of the downward API, or "" if only a running pod has it.
 func (s *system) field(path string) string {
-	o, keyed := s.lead(), keyedField.FindStringSubmatch(strings.ToLower(path))
+	o, keyed := s.largestMember(), keyedField.FindStringSubmatch(strings.ToLower(path))
 	switch {
 	case path == "metadata.namespace":
 		return cmp.Or(s.Namespace, ownNamespace)

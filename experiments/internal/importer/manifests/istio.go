@@ -8,6 +8,10 @@ import (
 	"time"
 )
 
+// This file translates Istio's rules. A system's members are its controllers, such as Deployments. The methods of
+// keys take (key, value, default) and, for numbers and times, a maximum; they omit a default value. group takes (key,
+// shorthand key, nested keys). Product is the kind of a store or broker, and "" for a service.
+
 // Defaults of Istio's outlierDetection.
 const (
 	defaultConsecutiveErrors = 5
@@ -20,8 +24,8 @@ const (
 // balances maps Istio's simple load balancer names to values of the balance key.
 var balances = map[string]string{"ROUND_ROBIN": "round-robin", "RANDOM": "random", "PASSTHROUGH": "random"}
 
-// findRules gives each system the routes that lead to it, and its DestinationRule.
-func (c *cluster) findRules() {
+// findIstioRules gives each system the routes that lead to it, and its DestinationRule.
+func (c *cluster) findIstioRules() {
 	for _, o := range c.objects["VirtualService"] {
 		spec, used := o.Spec.Istio, false
 		outer := slices.ContainsFunc(spec.Gateways, func(name string) bool { return name != "mesh" })
@@ -30,7 +34,7 @@ func (c *cluster) findRules() {
 				for _, s := range c.resolve(to.Destination.Host, o.Metadata.Namespace) {
 					used = true
 					if outer {
-						s.outerRoutes, s.Exposed = append(s.outerRoutes, r), true
+						s.gatewayRoutes, s.Exposed = append(s.gatewayRoutes, r), true
 					}
 					if len(spec.Gateways) == 0 || slices.Contains(spec.Gateways, "mesh") {
 						s.routes = append(s.routes, r)
@@ -49,10 +53,10 @@ func (c *cluster) findRules() {
 			})
 		}
 		for _, s := range targets {
-			if s.rule == nil || o.specificity() > s.rule.specificity() {
-				s.rule = o
+			if s.destinationRule == nil || o.specificity() > s.destinationRule.specificity() {
+				s.destinationRule = o
 			} else {
-				s.noteIf(o.specificity() == s.rule.specificity(), "it has several DestinationRules, and only the first is read")
+				s.noteIf(o.specificity() == s.destinationRule.specificity(), "it has several DestinationRules, and only the first is read")
 			}
 		}
 		c.noteUnused(o, len(targets) > 0)
@@ -75,29 +79,30 @@ func (o *object) specificity() int {
 // It does not write "proxy: envoy", because Istio disables Envoy's default route timeout, ejection and panic
 // threshold.
 func (s *system) mesh(k, policy *keys) {
-	hasRules := s.rule != nil || s.routes != nil || s.outerRoutes != nil
-	if !hasRules && !s.injected() {
+	hasRules := s.destinationRule != nil || s.routes != nil || s.gatewayRoutes != nil
+	if !hasRules && !s.hasIstioSidecar() {
 		return
 	}
-	rule, r := valueOr(s.rule, object{}).Spec.Istio, s.route(s.routes)
+	rule, r := valueOr(s.destinationRule, object{}).Spec.Istio, s.defaultRoute(s.routes)
 	traffic := rule.TrafficPolicy
 	balance := cmp.Or(balances[traffic.LoadBalancer.Simple], "two-choices-with-replacement") // Envoy's least request
 	if traffic.LoadBalancer.ConsistentHash {
 		balance = "ip-hash"
-		s.guess("balance", "approximates consistentHash")
+		s.markGuessed("balance", "approximates consistentHash")
 	}
-	k.text("balancer", "caller", "")
-	k.text("balance", balance, "round-robin")
+	k.text("balancer", "caller", noDefault)
+	const defaultBalance = "round-robin"
+	k.text("balance", balance, defaultBalance)
 	// By default Istio retries a failed connection on another pod. That is redispatch in a scenario, not retry.
 	tries := valueOr(r.Retries, retries{})
-	on := s.retried(tries)
+	on := s.retriedFailures(tries)
 	if r.Retries == nil || slices.Contains(on, "connect") {
-		k.text("redispatch", "true", "")
+		k.text("redispatch", "true", noDefault)
 	}
 	if tries.Attempts > 0 {
-		policy.time("timeout", tries.PerTryTimeout.Duration, 0, day)
+		policy.time("timeout", tries.PerTryTimeout.Duration, zeroByDefault, durationMax)
 	}
-	policy.time("deadline", r.Timeout.Duration, 0, day)
+	policy.time("deadline", r.Timeout.Duration, zeroByDefault, durationMax)
 	s.eject(k, traffic.OutlierDetection, policy.entries != nil)
 	s.retry(policy, tries, on, traffic)
 	s.bulkhead(policy, traffic)
@@ -107,14 +112,14 @@ func (s *system) mesh(k, policy *keys) {
 
 // gateway sets the timeouts, retries and connection limits that an Istio gateway applies to external requests.
 func (s *system) gateway(traffic trafficPolicy) {
-	if s.outerRoutes == nil {
+	if s.gatewayRoutes == nil {
 		return
 	}
-	policy, r := s.keys(), s.route(s.outerRoutes)
+	policy, r := s.keys(), s.defaultRoute(s.gatewayRoutes)
 	tries := valueOr(r.Retries, retries{})
-	policy.time("deadline", r.Timeout.Duration, 0, day)
-	if on := s.retried(tries); len(on) > 0 {
-		policy.time("timeout", tries.PerTryTimeout.Duration, 0, day)
+	policy.time("deadline", r.Timeout.Duration, zeroByDefault, durationMax)
+	if on := s.retriedFailures(tries); len(on) > 0 {
+		policy.time("timeout", tries.PerTryTimeout.Duration, zeroByDefault, durationMax)
 		s.retry(policy, tries, on, traffic)
 	}
 	s.bulkhead(policy, traffic)
@@ -148,15 +153,15 @@ func (s *system) eject(outer *keys, d *outliers, timed bool) {
 	if len(on) < allFailures {
 		k.list("on", on...)
 	}
-	k.time("for", base, defaultEjectionTime, day)
+	k.time("for", base, defaultEjectionTime, durationMax)
 	// In a scenario, the defaults of "interval" and "longest" are derived from "for".
-	k.time("interval", cmp.Or(d.Interval.Duration, defaultEjectionInterval), base/3, day)
-	k.time("longest", max(base, defaultMaxEjectionTime), 10*base, day)
-	k.percent("most", most, defaultEjectionPercent, 100)
+	k.time("interval", cmp.Or(d.Interval.Duration, defaultEjectionInterval), base/3, durationMax)
+	k.time("longest", max(base, defaultMaxEjectionTime), 10*base, durationMax)
+	k.percent("most", most, defaultEjectionPercent, percentMax)
 	if most < 100 {
-		k.text("strict", "true", "")
+		k.text("strict", "true", noDefault)
 	}
-	k.percent("panic", d.MinHealthPercent, 0, 100)
+	k.percent("panic", d.MinHealthPercent, zeroByDefault, percentMax)
 	s.noteIf(most*s.maxPods() < 100, "its outlierDetection ejects nothing, because one pod is more than maxEjectionPercent")
 	outer.group("eject", "errors", k)
 }
@@ -176,6 +181,6 @@ func (s *system) noteRule(rule istioSpec) {
 		s.noteIf(bool(is), "Istio's "+what+" is not read")
 	}
 	for _, subset := range rule.Subsets {
-		s.noteIf(bool(subset.TrafficPolicy), noKey+"the trafficPolicy of a subset")
+		s.noteIf(bool(subset.TrafficPolicy), unsupportedNote+"the trafficPolicy of a subset")
 	}
 }

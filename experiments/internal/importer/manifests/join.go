@@ -13,6 +13,9 @@ import (
 	"nines/sim/words"
 )
 
+// This file links the objects into systems. A system's members are its controllers, such as Deployments. An Exposed
+// system receives traffic from outside the cluster.
+
 // cluster is the working state of one call to WorkloadsIn, which resolves the references between a Set's objects.
 type cluster struct {
 	objects  map[string][]*object    // by kind, each sorted
@@ -23,8 +26,8 @@ type cluster struct {
 	subjects map[string][]string   // for each note's text, the systems or objects that it applies to
 	unread   map[string]int        // the number of ignored objects of each kind
 
-	followed       map[*object]bool // the Services without a selector that some workload calls
-	absentBackends []string         // backends of routes that resolve to no pods
+	calledExternalServices map[*object]bool // the Services without a selector that some workload calls
+	absentBackends         []string         // backends of routes that resolve to no pods
 }
 
 // Workloads returns the workloads sorted by name, and notes on what was ignored or approximated. The result does
@@ -36,7 +39,7 @@ func (s *Set) Workloads() ([]workload.Workload, []string) {
 // WorkloadsIn is like Workloads, but omits the workloads that only the excluded environments need.
 func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
-		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, followed: map[*object]bool{}}
+		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, calledExternalServices: map[*object]bool{}}
 	for _, kind := range s.unread {
 		c.unread[kind]++
 	}
@@ -45,16 +48,16 @@ func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, 
 	c.name()
 	c.expose()
 	c.findAutoscalers()
-	c.findBudgets()
-	c.findRules()
+	c.findDisruptionBudgets()
+	c.findIstioRules()
 	c.findCalls()
 	c.findOperators()
 	c.keepEnvironment(choice)
-	c.missUnread()
+	c.askAboutUnread()
 	c.findSidecars()
 	var kept []*system
 	for _, s := range c.systems {
-		if s.lead().main().isTelemetry() {
+		if s.largestMember().mainContainer().isTelemetry() {
 			s.note("excluded, because requests do not depend on telemetry")
 			continue
 		}
@@ -125,7 +128,7 @@ func (c *cluster) expose() {
 	for _, o := range c.objects["Service"] {
 		for _, s := range c.selected[o] {
 			s.Exposed = s.Exposed || o.Spec.Service.Type == "LoadBalancer" || o.Spec.Service.Type == "NodePort"
-			s.noteIf(o.Spec.Service.SessionAffinity == "ClientIP", noKey+"sessionAffinity")
+			s.noteIf(o.Spec.Service.SessionAffinity == "ClientIP", unsupportedNote+"sessionAffinity")
 		}
 	}
 	for _, kind := range slices.Concat(kinds["networking.k8s.io"], kinds["gateway.networking.k8s.io"], []string{"Route"}) {
@@ -135,7 +138,7 @@ func (c *cluster) expose() {
 			for _, to := range c.backends(o) {
 				behind := c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace))
 				_, isAction := o.Metadata.Annotations.Others["alb.ingress.kubernetes.io/actions."+to.Name] // such as a redirect
-				isAbsent := behind == nil && !isAction && objectName.MatchString(to.Name)
+				isAbsent := behind == nil && !isAction && validObjectName.MatchString(to.Name)
 				if isAbsent {
 					c.absentBackends = append(c.absentBackends, to.Name)
 				}
@@ -177,8 +180,8 @@ func (c *cluster) backends(o *object) (all []reference) {
 	return all
 }
 
-// noKey starts a note about a setting that a scenario cannot express.
-const noKey = "nines has no key for "
+// unsupportedNote starts a note about a setting that a scenario cannot express.
+const unsupportedNote = "nines has no key for "
 
 func (c *cluster) note(subject, text string) { c.subjects[text] = append(c.subjects[text], subject) }
 

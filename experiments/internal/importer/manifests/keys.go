@@ -11,10 +11,19 @@ import (
 
 // Upper limits of scenario keys.
 const (
-	day          = 24 * time.Hour // most durations
+	day          = 24 * time.Hour
+	durationMax  = day // of most keys
+	percentMax   = 100
 	podsMax      = 1000
 	thresholdMax = 1000    // counts of probes, errors and retries
 	permitsMax   = 100_000 // permits and queue of a bulkhead
+)
+
+// Arguments for the methods of keys.
+const (
+	noDefault     = "" // any value but the empty one is written
+	zeroByDefault = 0  // a zero is omitted
+	noShorthand   = "" // a group is always written as a map
 )
 
 // keys builds a YAML map of scenario keys. Its methods omit a value that equals the key's default (the parameter
@@ -47,7 +56,7 @@ func (k *keys) list(key string, words ...string) {
 // number writes a positive count. As in Kubernetes and Istio, 0 means the default.
 func (k *keys) number(key string, value, byDefault, most count) {
 	if value > 0 && value != byDefault {
-		k.text(key, fmt.Sprint(clamp(k.of, key, value, 1, most)), "")
+		k.text(key, fmt.Sprint(clamp(k.of, key, value, 1, most)), noDefault)
 	}
 }
 
@@ -60,7 +69,7 @@ func (k *keys) percent(key string, value, byDefault, most count) {
 func (k *keys) time(key string, value, byDefault, most time.Duration) {
 	if value != byDefault {
 		least := min(value, 1) * time.Millisecond
-		k.text(key, sim.FormatDuration(clamp(k.of, key, value, least, most)), "")
+		k.text(key, sim.FormatDuration(clamp(k.of, key, value, least, most)), noDefault)
 	}
 }
 

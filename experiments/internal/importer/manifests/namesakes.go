@@ -16,8 +16,8 @@ type mention struct {
 	namespace string
 }
 
-// mention records the namespace in which s addresses callee, if callee's manifest does not set one.
-func (s *system) mention(callee *system, namespace string) {
+// recordCalleeNamespace records the namespace in which s addresses callee, if callee's manifest does not set one.
+func (s *system) recordCalleeNamespace(callee *system, namespace string) {
 	if namespace == "default" {
 		namespace = ""
 	}
@@ -34,9 +34,9 @@ func (m mention) contradicts(other mention) bool {
 	return m.namespace != other.namespace && (other.namespace != "" || m.caller == other.caller)
 }
 
-// missNamesakes records a missing call for each caller that may mean a system of the same name in another
+// askAboutOtherNamespaces records a missing call for each caller that may mean a system of the same name in another
 // namespace.
-func (s *system) missNamesakes() {
+func (s *system) askAboutOtherNamespaces() {
 	for _, m := range s.mentions {
 		switch {
 		case m.namespace == "":

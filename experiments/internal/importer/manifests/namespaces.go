@@ -7,6 +7,10 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
+// This file drops excluded environments. A Choice Takes the workloads of the chosen environment, and Leaves those of
+// the excluded namespaces (Left); a shared workload is in neither. StemOf gives a name without its environment, such
+// as web for web-dev. Auxiliary roles are load generators, jobs, admin tools and telemetry.
+
 // keepEnvironment removes the systems, objects and notes that only the excluded environments need. It runs after
 // naming, so a system has the same name whichever environment is chosen.
 func (c *cluster) keepEnvironment(choice environments.Choice) {

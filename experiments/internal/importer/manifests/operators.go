@@ -8,6 +8,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file handles workloads that a Kubernetes operator manages. A system's members are its controllers, such as
+// Deployments. Outside lists the stores that a workload addresses but the files do not define.
+
 // operated describes what an operator creates and does for a custom resource, apart from its pods.
 type operated struct {
 	Services  []string // names of the generated Services
@@ -38,7 +41,7 @@ func (o *object) setPods(image string, replicas count, pod podSpec) {
 	o.Spec.Controller.Replicas, o.Spec.Controller.Template.Spec = &replicas, pod
 }
 
-func (o *object) suffixed(suffixes ...string) (names []string) {
+func (o *object) namesWithSuffixes(suffixes ...string) (names []string) {
 	for _, suffix := range suffixes {
 		names = append(names, o.Metadata.Name+suffix)
 	}
@@ -74,23 +77,23 @@ func (o *object) isBehind(service *object) bool {
 // applyOperator registers the Services that the operator generates for s, and copies its failover and replication
 // settings.
 func (s *system) applyOperator() {
-	c, by := s.cluster, s.lead().Operated
+	c, by := s.cluster, s.largestMember().Operated
 	for _, name := range by.Services {
 		if !slices.ContainsFunc(c.hosts[name], func(h host) bool { return h.system == s }) {
 			c.hosts[name] = append(c.hosts[name], host{s.Namespace, s})
 		}
 	}
 	s.Operated, s.Exposed, s.Failover, s.Sentinels = true, by.Exposed, by.Failover, int64(by.Sentinels)
-	s.Replication = s.lead().Replication
+	s.Replication = s.largestMember().Replication
 	s.noteIf(by.Note != "", by.Note)
-	if s.lead().Kind == "Kafka" {
+	if s.largestMember().Kind == "Kafka" {
 		s.completeKafka()
 	}
 }
 
 // describeStore writes the settings that an operator gives a store.
 func (s *system) describeStore() {
-	by := s.lead().Operated
+	by := s.largestMember().Operated
 	if by == nil {
 		s.note("for a database or broker, only the replica count and placement are read")
 		return
@@ -98,14 +101,14 @@ func (s *system) describeStore() {
 	k, settings := s.keys(), s.keys()
 	for _, name := range slices.Sorted(maps.Keys(by.Settings)) {
 		if needsStandby := name != "max_connections"; s.Machines > 1 || !needsStandby {
-			settings.text(name, by.Settings[name], "")
+			settings.text(name, by.Settings[name], noDefault)
 		}
 	}
 	for name, why := range by.Guesses {
-		s.guess("settings."+name, why)
+		s.markGuessed("settings."+name, why)
 	}
 	if settings.entries != nil {
-		k.group("settings", "", settings)
+		k.group("settings", noShorthand, settings)
 	}
 	s.Keys = k.entries
 }
@@ -119,9 +122,9 @@ var (
 // findOperators marks the controllers of operators as tools. No request passes through them.
 func (c *cluster) findOperators() {
 	for _, s := range c.systems {
-		image := s.lead().main().Image
+		image := s.largestMember().mainContainer().Image
 		// A name alone could be that of a service, such as tour-operator.
-		usesOnlyAPI := s.lead().pod().ServiceAccountName != "" && s.Calls == nil && s.Outside == nil
+		usesOnlyAPI := s.largestMember().pod().ServiceAccountName != "" && s.Calls == nil && s.Outside == nil
 		isController := knownController.MatchString(image) || usesOnlyAPI && likeController.MatchString(s.Name+" "+image)
 		calls := func(caller *system) bool { return slices.Contains(caller.Calls, s.Name) }
 		receivesRequests := func() bool { return s.Exposed || slices.ContainsFunc(c.systems, calls) }

@@ -2,6 +2,9 @@ package manifests
 
 import "slices"
 
+// This file reads scheduling rules. A system's members are its controllers, such as Deployments. Its Zones field says
+// whether its pods are spread over zones.
+
 const (
 	zoneLabel    = "topology.kubernetes.io/zone"
 	oldZoneLabel = "failure-domain.beta.kubernetes.io/zone"
@@ -57,7 +60,7 @@ const (
 // separation returns the separation of the system's largest controller across the domains whose label isDomain
 // accepts.
 func (s *system) separation(isDomain func(label string) bool) separation {
-	return s.lead().separation(isDomain, s.maxPods())
+	return s.largestMember().separation(isDomain, s.maxPods())
 }
 
 // separation returns the strictest rule that spreads the pods of o. pods is their maximum number: a maxSkew that
@@ -110,5 +113,5 @@ func (p *podSpec) zones() (all []string) {
 			}
 		}
 	}
-	return slices.DeleteFunc(all, func(zone string) bool { return !objectName.MatchString(zone) })
+	return slices.DeleteFunc(all, func(zone string) bool { return !validObjectName.MatchString(zone) })
 }

@@ -29,10 +29,10 @@ func (o *object) podMetadata() *metadata {
 
 func (o *object) labels() map[string]string { return o.podMetadata().Labels }
 
-// role returns a key that is equal for all versions of one program, such as a stable and a canary Deployment.
-func (o *object) role() string {
+// programKey returns a key that is equal for all versions of one program, such as a stable and a canary Deployment.
+func (o *object) programKey() string {
 	labels := o.labels()
-	return cmp.Or(o.main().product(), labels["app"]+" "+labels["app.kubernetes.io/name"]+" "+labels["app.kubernetes.io/component"])
+	return cmp.Or(o.mainContainer().product(), labels["app"]+" "+labels["app.kubernetes.io/name"]+" "+labels["app.kubernetes.io/component"])
 }
 
 // replicas returns the desired number of pods. For a DaemonSet that is a guess, unless its status was exported
@@ -44,8 +44,8 @@ func (o *object) replicas() count {
 	return valueOr(o.Spec.Controller.Replicas, 1)
 }
 
-// main returns the container that serves requests. The pod must have at least one container.
-func (o *object) main() *container {
+// mainContainer returns the container that serves requests. The pod must have at least one container.
+func (o *object) mainContainer() *container {
 	all := o.pod().Containers
 	preferences := []func(container) bool{
 		func(c container) bool { return c.Name == o.podMetadata().Annotations.Container },
@@ -60,8 +60,8 @@ func (o *object) main() *container {
 	return &all[0]
 }
 
-// signs returns the evidence from which workload.Identify recognizes the container's program.
-func (c *container) signs() workload.Container {
+// evidence returns the evidence from which workload.Identify recognizes the container's program.
+func (c *container) evidence() workload.Container {
 	signs := workload.Container{Name: c.Name, Image: c.Image, Command: slices.Concat(c.Command, c.Args)}
 	for _, e := range c.Env {
 		signs.Settings = append(signs.Settings, workload.Setting{Name: e.Name, Value: e.Value})
@@ -78,6 +78,6 @@ func (c *container) signs() workload.Container {
 	return signs
 }
 
-func (c *container) product() string { return workload.Identify(c.signs()).Product }
+func (c *container) product() string { return workload.Identify(c.evidence()).Product }
 
 func (c *container) isTelemetry() bool { return workload.RoleOf(c.Image) == workload.Telemetry }

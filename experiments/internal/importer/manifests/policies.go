@@ -9,6 +9,9 @@ import (
 	"time"
 )
 
+// This file translates Istio's routes, retries and connection limits. The methods of keys take (key, value, default)
+// and, for numbers and times, a maximum; they omit a default value. group takes (key, shorthand key, nested keys).
+
 // Retry defaults of Istio and Envoy.
 const (
 	envoyBackoffBase   = 25 * time.Millisecond
@@ -31,9 +34,9 @@ var failures = map[string]string{
 	"500": "error", "internal": "error", "cancelled": "", "retriable-status-codes": "", "": "",
 }
 
-// route returns the catch-all route, or the first route if all have match conditions. Its policy is applied to all
-// calls, so the user gets notes about what the routes do beyond that.
-func (s *system) route(routes []route) (r route) {
+// defaultRoute returns the catch-all route, or the first route if all have match conditions. Its policy is applied to
+// all calls, so the user gets notes about what the routes do beyond that.
+func (s *system) defaultRoute(routes []route) (r route) {
 	if routes == nil {
 		return r
 	}
@@ -42,26 +45,26 @@ func (s *system) route(routes []route) (r route) {
 		unset := retries{Attempts: -1} // differs from attempts: 0, which disables Istio's default retries
 		differs := other.Timeout != r.Timeout || valueOr(other.Retries, unset) != valueOr(r.Retries, unset)
 		s.noteIf(differs, "its routes differ in timeouts or retries, so the most general route is used for all calls")
-		s.noteIf(bool(other.Fault), noKey+"fault injection in a route")
-		s.noteIf(bool(other.Mirror || other.Mirrors), noKey+"traffic mirroring in a route")
+		s.noteIf(bool(other.Fault), unsupportedNote+"fault injection in a route")
+		s.noteIf(bool(other.Mirror || other.Mirrors), unsupportedNote+"traffic mirroring in a route")
 		var weights []string
 		for _, to := range other.Route {
 			weights = append(weights, fmt.Sprint(to.Weight))
 		}
 		if len(weights) == 1 {
-			s.noteIf(other.Route[0].Destination.Subset != "", noKey+"routes to subsets, so all pods get requests")
+			s.noteIf(other.Route[0].Destination.Subset != "", unsupportedNote+"routes to subsets, so all pods get requests")
 			continue
 		}
-		for s.rule != nil && len(weights) < len(s.rule.Spec.Istio.Subsets) {
+		for s.destinationRule != nil && len(weights) < len(s.destinationRule.Spec.Istio.Subsets) {
 			weights = append(weights, "0")
 		}
-		s.note(noKey + "the weights of a route (" + strings.Join(weights, "/") + "), so all pods get the same share")
+		s.note(unsupportedNote + "the weights of a route (" + strings.Join(weights, "/") + "), so all pods get the same share")
 	}
 	return r
 }
 
-// retried returns the failures that a route retries.
-func (s *system) retried(r retries) []string {
+// retriedFailures returns the failures that a route retries.
+func (s *system) retriedFailures(r retries) []string {
 	if r.Attempts == 0 {
 		return nil
 	}
@@ -72,7 +75,7 @@ func (s *system) retried(r retries) []string {
 	for condition := range strings.SplitSeq(cmp.Or(r.RetryOn, "connect-failure"), ",") {
 		failure, known := failures[strings.TrimSpace(condition)]
 		named = append(named, strings.Fields(failure)...)
-		s.noteIf(!known, noKey+"some conditions of retryOn")
+		s.noteIf(!known, unsupportedNote+"some conditions of retryOn")
 	}
 	return slices.DeleteFunc(strings.Fields(failures["5xx"]), func(f string) bool { return !slices.Contains(named, f) })
 }
@@ -86,23 +89,23 @@ func (s *system) retry(policy *keys, r retries, on []string, traffic trafficPoli
 	k := s.keys()
 	base := clamp(s, "base", cmp.Or(r.Backoff.Duration, envoyBackoffBase), time.Millisecond, time.Hour)
 	k.number("times", r.Attempts, defaultRetries, thresholdMax)
-	k.time("base", base, defaultBackoffBase, day)
+	k.time("base", base, defaultBackoffBase, durationMax)
 	const uncappedRetries = 4 // the fourth backoff is at most 8 times the base, which is below Envoy's cap
 	mayReachCap := r.Attempts > uncappedRetries || envoyBackoffFactor*base > defaultBackoffMax
 	if mayReachCap {
-		k.time("max", envoyBackoffFactor*base, defaultBackoffMax, day)
+		k.time("max", envoyBackoffFactor*base, defaultBackoffMax, durationMax)
 	}
 	if strings.Join(on, " ") != failures["5xx"] {
 		k.list("on", on...)
 	}
 	avoidsTriedPods := cmp.Or(string(r.RetryIgnorePreviousHosts), fmt.Sprint(!traffic.LoadBalancer.ConsistentHash)) == "true"
 	if s.maxPods() > 1 && avoidsTriedPods {
-		k.text("avoid", "tried", "")
+		k.text("avoid", "tried", noDefault)
 	}
 	policy.group("retry", "times", k)
 	if b := traffic.RetryBudget; b != nil {
 		s.note("Istio's retryBudget limits concurrent retries, so the scenario's retry budget only approximates it")
-		policy.percent("budget", count(math.Round(float64(valueOr(b.Percent, istioBudgetPercent)))), 0, 100)
+		policy.percent("budget", count(math.Round(float64(valueOr(b.Percent, istioBudgetPercent)))), zeroByDefault, percentMax)
 	}
 }
 
@@ -117,12 +120,12 @@ func (s *system) bulkhead(policy *keys, traffic trafficPolicy) {
 		permits, queue = limit, cmp.Or(queue, permitsMax)
 	}
 	if permits == 0 {
-		s.noteIf(queue+pool.TCP.MaxConnections > 0, noKey+"these limits of a connectionPool without http2MaxRequests")
+		s.noteIf(queue+pool.TCP.MaxConnections > 0, unsupportedNote+"these limits of a connectionPool without http2MaxRequests")
 		return
 	}
 	s.note("the scenario's bulkhead only approximates Istio's connectionPool")
 	k := s.keys()
-	k.number("permits", permits, 0, permitsMax)
-	k.number("queue", queue, 0, permitsMax)
+	k.number("permits", permits, zeroByDefault, permitsMax)
+	k.number("queue", queue, zeroByDefault, permitsMax)
 	policy.group("bulkhead", "permits", k)
 }

@@ -8,6 +8,12 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file decides which systems share nodes. A system's members are its controllers, such as Deployments. A
+// selection is the set of nodes that it may use, by required labels (terms) or by name (hosts). Its separation is how
+// strictly its pods are spread: unseparated, preferred, balanced (by maxSkew) or exclusive (one per node or zone).
+// Product is the kind of a store or broker, and "" for a service. DoubtRedundancy records a question for the user
+// about a possible single point of failure.
+
 const (
 	// nodesGuessed is the minimum number of nodes assumed when the manifests give none: one in each of three zones.
 	nodesGuessed = 3
@@ -21,7 +27,7 @@ const (
 func (c *cluster) findPools(systems []*system) {
 	for _, s := range systems {
 		s.nodes = s.selection()
-		keepsApart := s.maxPods() > 1 && s.lead().Kind != "DaemonSet" && s.separation(isHost) != unseparated
+		keepsApart := s.maxPods() > 1 && s.largestMember().Kind != "DaemonSet" && s.separation(isHost) != unseparated
 		s.sharesNodes = s.nodes.hosts != "" || s.nodes.terms != "" || keepsApart
 		s.followClaims()
 	}
@@ -56,7 +62,7 @@ func (s *system) followClaims() {
 	if s.maxPods() < 2 {
 		return
 	}
-	for _, name := range s.lead().claims() {
+	for _, name := range s.largestMember().claims() {
 		claim := s.cluster.find("PersistentVolumeClaim", s.Namespace, name)
 		switch {
 		case slices.ContainsFunc(s.members, func(o *object) bool { return !slices.Contains(o.claims(), name) }): // not shared by all pods
@@ -84,14 +90,14 @@ func (o *object) claims() (names []string) {
 
 // followAffinity moves a system to the nodes of the pods that it must run beside.
 func (s *system) followAffinity(systems []*system) {
-	affinity := s.lead().pod().Affinity.PodAffinity.Value
-	s.noteIf(affinity.Preferred != nil, noKey+"preferred podAffinity")
+	affinity := s.largestMember().pod().Affinity.PodAffinity.Value
+	s.noteIf(affinity.Preferred != nil, unsupportedNote+"preferred podAffinity")
 	for _, term := range affinity.Required {
 		targets := slices.DeleteFunc(slices.Clone(systems), func(other *system) bool {
-			return !mayShareNamespace(s.Namespace, other.Namespace) || !term.LabelSelector.Value.matches(other.lead().labels())
+			return !mayShareNamespace(s.Namespace, other.Namespace) || !term.LabelSelector.Value.matches(other.largestMember().labels())
 		})
 		if !isHost(term.TopologyKey) || len(targets) == 0 {
-			s.note(noKey + "podAffinity by zone, or to pods that are not in the manifests")
+			s.note(unsupportedNote + "podAffinity by zone, or to pods that are not in the manifests")
 			continue
 		}
 		target := targets[0]
@@ -134,7 +140,7 @@ func nodesNeeded(tenants []*system) count {
 	needed, pods := count(nodesGuessed), count(0)
 	for _, s := range tenants {
 		needed, pods = max(needed, count(len(s.ZoneNames))), pods+s.maxPods()
-		if s.Product != "" || s.lead().Kind == "DaemonSet" {
+		if s.Product != "" || s.largestMember().Kind == "DaemonSet" {
 			needed = max(needed, s.maxPods())
 		} else if s.mustSpread() {
 			needed = max(needed, s.maxPods()+1)
@@ -156,11 +162,11 @@ func (s *system) antiAffinity(deploy *keys) {
 	hasSpareNode := int64(s.maxPods()) < s.Pool.Machines
 	switch {
 	case s.separation(isZone) == exclusive && s.maxPods() <= nodesGuessed:
-		deploy.text("anti-affinity", "zone", "")
+		deploy.text("anti-affinity", "zone", noDefault)
 	case s.separation(isHost) == exclusive:
-		deploy.text("anti-affinity", "node", "")
+		deploy.text("anti-affinity", "node", noDefault)
 	case hasSpareNode:
-		deploy.text("anti-affinity", "node", "")
-		s.guess("deploy.anti-affinity", "approximates a required spread constraint")
+		deploy.text("anti-affinity", "node", noDefault)
+		s.markGuessed("deploy.anti-affinity", "approximates a required spread constraint")
 	}
 }

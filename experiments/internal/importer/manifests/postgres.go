@@ -8,6 +8,9 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
+// This file reads the resources of PostgreSQL operators. Each read function fills in o and returns any further
+// objects that the resource implies. Operated describes what the operator creates, such as Services and Secrets.
+
 const (
 	// nodeGraceSeconds is how long Kubernetes takes to mark a node unreachable. CloudNativePG fails over only then.
 	nodeGraceSeconds = 50
@@ -87,7 +90,7 @@ func readCloudNativePG(n *yaml.Node, o *object) []*object {
 	spec := specOf[cloudNativePG](n)
 	o.setPods("postgres", valueOr(spec.Instances, 1), spec.placement())
 	o.Operated = &operated{
-		Services: o.suffixed("-rw", "-ro", "-r"), Secrets: o.suffixed("-app", "-superuser"), Label: "cnpg.io/cluster",
+		Services: o.namesWithSuffixes("-rw", "-ro", "-r"), Secrets: o.namesWithSuffixes("-app", "-superuser"), Label: "cnpg.io/cluster",
 		Failover: true, Settings: spec.asPatroni().settings(),
 		Guesses: map[string]string{"ttl": "CloudNativePG waits until the node is marked NotReady"},
 	}
@@ -140,8 +143,8 @@ func readPooler(n *yaml.Node, o *object) []*object {
 func (o *object) pooler(suffix, service string, replicas count, pod podSpec) *object {
 	p := &object{Kind: "Pooler", Metadata: metadata{Name: o.Metadata.Name + suffix, Namespace: o.Metadata.Namespace}}
 	p.setPods("pgbouncer", replicas, pod)
-	p.main().Env = []envVar{{Name: "POSTGRES_HOST", Value: service}}
-	p.Operated = &operated{Services: p.suffixed("")}
+	p.mainContainer().Env = []envVar{{Name: "POSTGRES_HOST", Value: service}}
+	p.Operated = &operated{Services: p.namesWithSuffixes("")}
 	return p
 }
 
@@ -160,7 +163,7 @@ func readZalando(n *yaml.Node, o *object) []*object {
 	pod.Affinity.NodeAffinity, spec.Patroni.PostgreSQL = spec.NodeAffinity, spec.PostgreSQL
 	o.setPods("postgres", spec.NumberOfInstances, pod)
 	o.Operated = &operated{
-		Services: o.suffixed("", "-repl"), Secrets: []string{"*." + o.Metadata.Name + ".credentials*"}, Label: "cluster-name",
+		Services: o.namesWithSuffixes("", "-repl"), Secrets: []string{"*." + o.Metadata.Name + ".credentials*"}, Label: "cluster-name",
 		Failover: true, Settings: spec.Patroni.settings(),
 	}
 	if !valueOr(spec.EnableConnectionPooler, spec.ConnectionPooler != nil) {
@@ -192,7 +195,7 @@ func readCrunchy(n *yaml.Node, o *object) []*object {
 	}
 	o.setPods("postgres", replicas, pod)
 	o.Operated = &operated{
-		Services: o.suffixed("-primary", "-ha", "-replicas", "-pods"), Secrets: o.suffixed("-pguser-*"),
+		Services: o.namesWithSuffixes("-primary", "-ha", "-replicas", "-pods"), Secrets: o.namesWithSuffixes("-pguser-*"),
 		Failover: true, Settings: spec.Patroni.DynamicConfiguration.settings(),
 	}
 	if p := spec.Proxy.PgBouncer; p != nil {

@@ -39,9 +39,9 @@ var kinds = map[string][]string{
 }
 
 var (
-	helmAction = regexp.MustCompile(`\{\{[^}\n]*(\.Values|\.Release|\.Chart|include "|template ")`)
-	versionKey = regexp.MustCompile(`apiVersion["']?\s*:`)
-	objectName = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
+	helmAction      = regexp.MustCompile(`\{\{[^}\n]*(\.Values|\.Release|\.Chart|include "|template ")`)
+	versionKey      = regexp.MustCompile(`apiVersion["']?\s*:`)
+	validObjectName = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
 )
 
 // Read adds the objects in a UTF-8 text of YAML or JSON documents, each an object or a list of objects. name is
@@ -133,7 +133,7 @@ func (r *reader) all(list []*yaml.Node, usual header) *problem {
 func (r *reader) one(n *yaml.Node, h header) *problem {
 	err := load(n, &h)
 	hasHalfAHeader := bool(h.Metadata) && (h.APIVersion == "") != (h.Kind == "")
-	isObject := err == nil && h.APIVersion != "" && objectName.MatchString(h.Kind)
+	isObject := err == nil && h.APIVersion != "" && validObjectName.MatchString(h.Kind)
 	switch {
 	case n.Kind == yaml.SequenceNode:
 		return r.all(n.Content, header{})
@@ -150,12 +150,12 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 		return r.all(h.Items.Content, header{APIVersion: h.APIVersion, Kind: kind})
 	}
 	if h.APIVersion == "v1" && h.Kind == "Secret" { // it still counts as not read
-		if o := readSecret(n); objectName.MatchString(o.Metadata.Name) {
+		if o := readSecret(n); validObjectName.MatchString(o.Metadata.Name) {
 			r.objects = append(r.objects, o)
 		}
 	}
 	if group, _, _ := strings.Cut(h.APIVersion, "/"); !slices.Contains(kinds[group], h.Kind) {
-		r.other(n, groupKind{group, h.Kind})
+		r.readOtherKind(n, groupKind{group, h.Kind})
 		return nil
 	}
 	return r.object(n, h.Kind)
@@ -167,7 +167,7 @@ func (r *reader) object(n *yaml.Node, kind string) *problem {
 	if err := load(n, o); err != nil {
 		return &problem{cmp.Or(yamltree.LineOf(err, nil), n.Line), "Kubernetes does not accept such a value in this field of the " + kind}
 	}
-	if m := o.Metadata; !objectName.MatchString(m.Name) || !objectName.MatchString(cmp.Or(m.Namespace, m.Name)) {
+	if m := o.Metadata; !validObjectName.MatchString(m.Name) || !validObjectName.MatchString(cmp.Or(m.Namespace, m.Name)) {
 		return &problem{n.Line, "this " + kind + " needs a metadata.name; the name and namespace may contain only letters, digits, dots and dashes"}
 	}
 	if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return strings.Contains(c.Image, "{{") }) {

@@ -10,6 +10,10 @@ import (
 	"time"
 )
 
+// This file translates replicas, CPU and autoscalers. A system's members are its controllers, such as Deployments. It
+// is Operated if an operator manages it. The methods of keys take (key, value, default) and, for numbers and times, a
+// maximum; they omit a default value. group takes (key, shorthand key, nested keys).
+
 // Defaults of the HorizontalPodAutoscaler, which are also the defaults of the autoscale key.
 const (
 	defaultTargetPercent         = 80
@@ -83,11 +87,11 @@ func (s *system) countMachines() {
 	_, start, _ := s.pods()
 	s.noteIf(start == 0, "it has 0 replicas, and gets 1 machine")
 	if start == 0 && s.Operated {
-		s.guess("machines", "the manifests give no replica count")
+		s.markGuessed("machines", "the manifests give no replica count")
 	}
 	s.Machines = int64(clamp(s, "machines", max(start, 1), 1, podsMax))
-	if o := s.lead(); o.Kind == "DaemonSet" && o.Status.DesiredNumberScheduled == 0 {
-		s.guess("machines", "a DaemonSet has a pod on each node")
+	if o := s.largestMember(); o.Kind == "DaemonSet" && o.Status.DesiredNumberScheduled == 0 {
+		s.markGuessed("machines", "a DaemonSet has a pod on each node")
 	}
 }
 
@@ -96,12 +100,12 @@ func (c *container) request() float64 {
 	return float64(cmp.Or(c.Resources.Requests.CPU, c.Resources.Limits.CPU))
 }
 
-func (s *system) request() float64 { return s.lead().main().request() }
+func (s *system) request() float64 { return s.largestMember().mainContainer().request() }
 
 // podRequest returns the CPU that an autoscaler counts as 100% utilization: the sum of the requests of all
 // long-running containers. It is 0 if any container has no request, because the autoscaler then does nothing.
 func (s *system) podRequest() (sum float64) {
-	pod := s.lead().pod()
+	pod := s.largestMember().pod()
 	if whole := pod.Resources.Value.Requests.CPU; whole > 0 {
 		return float64(whole)
 	}
@@ -113,31 +117,31 @@ func (s *system) podRequest() (sum float64) {
 		sum += c.request()
 	}
 	s.noteIf(sum > s.request(), "its autoscaler counts the CPU requests of all containers, and the sidecars are assumed to be idle")
-	s.noteIf(s.injected() && !s.lead().hasContainer("istio-proxy"), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
+	s.noteIf(s.hasIstioSidecar() && !s.largestMember().hasContainer("istio-proxy"), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
 	return sum
 }
 
 // limit returns the cores of a pod, to the nearest millicore: the CPU limit, or else the request rounded up, or
 // else 1.
 func (s *system) limit() float64 {
-	limit := cmp.Or(float64(s.lead().main().Resources.Limits.CPU), math.Ceil(s.request()), 1)
+	limit := cmp.Or(float64(s.largestMember().mainContainer().Resources.Limits.CPU), math.Ceil(s.request()), 1)
 	return math.Round(1000*clamp(s, "cores", limit, coresMin, coresMax)) / 1000
 }
 
 // cpu writes the cores key, unless the manifests give no basis for it.
 func (s *system) cpu(k *keys) {
-	limits := s.lead().main().Resources.Limits
-	s.noteIf(bool(limits.Memory), noKey+"memory limits")
+	limits := s.largestMember().mainContainer().Resources.Limits
+	s.noteIf(bool(limits.Memory), unsupportedNote+"memory limits")
 	areCoresUnknown := limits.CPU == 0 && s.limit() == 1 && s.targetCores() == 0
 	if areCoresUnknown {
 		s.note("without a CPU limit, the number of cores is unknown")
 		return
 	}
 	if limits.CPU == 0 {
-		s.guess("cores", "there is no CPU limit; this is the request, rounded up")
+		s.markGuessed("cores", "there is no CPU limit; this is the request, rounded up")
 	}
 	// Even 1 is written, because it is the default only for a service without threads.
-	k.text("cores", strconv.FormatFloat(s.limit(), 'f', -1, 64), "")
+	k.text("cores", strconv.FormatFloat(s.limit(), 'f', -1, 64), noDefault)
 }
 
 // autoscaler returns the autoscaler of the largest controller that has one, or nil.
@@ -165,9 +169,9 @@ func (s *system) targetCores() (used float64) {
 		share := float64(cmp.Or(m.Target.AverageUtilization, m.TargetAverageUtilization)) / 100
 		switch {
 		case m.Name != "cpu" || used > 0:
-			s.note(noKey + "autoscaling by anything but the CPU")
-		case m.Container != "" && string(m.Container) != s.lead().main().Name:
-			s.note(noKey + "autoscaling by the CPU of a sidecar")
+			s.note(unsupportedNote + "autoscaling by anything but the CPU")
+		case m.Container != "" && string(m.Container) != s.largestMember().mainContainer().Name:
+			s.note(unsupportedNote + "autoscaling by the CPU of a sidecar")
 		case m.Target.AverageValue > 0:
 			used = float64(m.Target.AverageValue)
 		case m.Container != "":
@@ -188,8 +192,9 @@ func (s *system) autoscale(outer *keys) {
 	}
 	k := s.keys()
 	least, _, most := s.pods()
-	k.number("min", least, 1, podsMax)
-	k.number("max", most, 0, podsMax)
+	const defaultMinPods = 1
+	k.number("min", least, defaultMinPods, podsMax)
+	k.number("max", most, zeroByDefault, podsMax)
 	// The request is written as a whole percentage of the cores. If rounding changes it noticeably, the target is
 	// adjusted so that scaling still starts at the same CPU usage.
 	request := cmp.Or(s.request(), s.limit())
@@ -199,12 +204,13 @@ func (s *system) autoscale(outer *keys) {
 	}
 	targetPercent := count(min(math.Round(100*s.targetCores()/request), 1e9)) // capped so that the conversion cannot overflow
 	k.percent("target", targetPercent, defaultTargetPercent, targetPercentMax)
-	k.percent("request", count(share), 100, 100)
+	const defaultRequestPercent = 100
+	k.percent("request", count(share), defaultRequestPercent, percentMax)
 	if b := a.Behavior; b != nil {
 		both := s.keys()
 		s.scaling(both, "scale-up", b.ScaleUp, 0, "Percent 100 15, Pods 4 15")
 		s.scaling(both, "scale-down", b.ScaleDown, defaultScaleDownWindow, "Percent 100 15")
-		k.group("behavior", "", both)
+		k.group("behavior", noShorthand, both)
 	}
 	outer.group("autoscale", "max", k)
 }
@@ -214,8 +220,8 @@ func (s *system) autoscale(outer *keys) {
 func (s *system) scaling(behavior *keys, name string, r scaling, window count, usual string) {
 	k := s.keys()
 	if r.SelectPolicy == "Disabled" {
-		k.text("select", "disabled", "")
-		behavior.group(name, "", k)
+		k.text("select", "disabled", noDefault)
+		behavior.group(name, noShorthand, k)
 		return
 	}
 	k.time("window", valueOr(r.StabilizationWindowSeconds, window).seconds(), window.seconds(), time.Hour)
@@ -230,7 +236,7 @@ func (s *system) scaling(behavior *keys, name string, r scaling, window count, u
 	}
 	hasSeveralPolicies := len(policies) > 1 || policies == nil && name == "scale-up" // scale-up has two by default
 	if r.SelectPolicy == "Min" && hasSeveralPolicies {
-		k.text("select", "min", "")
+		k.text("select", "min", noDefault)
 	}
 	if k.entries != nil {
 		behavior.group(name, "window", k)
@@ -249,7 +255,7 @@ func (s *system) policies(k *keys, r scaling) {
 		s.noteIf(values[p.Type] > 0 || p.PeriodSeconds != period, "its autoscaler keeps one policy of each type, with the period of the first")
 		values[p.Type] = cmp.Or(values[p.Type], p.Value)
 	}
-	k.number("pods", values["Pods"], 0, podsMax)
-	k.number("percent", values["Percent"], 0, 100*podsMax)
+	k.number("pods", values["Pods"], zeroByDefault, podsMax)
+	k.number("percent", values["Percent"], zeroByDefault, 100*podsMax)
 	k.time("period", cmp.Or(period, defaultPolicyPeriod).seconds(), defaultPolicyPeriod.seconds(), policyPeriodMax)
 }

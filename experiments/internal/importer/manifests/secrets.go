@@ -10,6 +10,9 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
+// This file reads Secrets without their values. The type present records only whether a field is set. An Operated
+// system is one that a Kubernetes operator manages.
+
 // readSecret keeps only a Secret's name, namespace and key names. It drops the annotations too, because kubectl
 // copies the values into one.
 func readSecret(n *yaml.Node) *object {
@@ -31,7 +34,7 @@ func (c *cluster) storeOfSecret(namespace, name string) (found *system) {
 	}
 	for _, s := range c.systems {
 		isNearer := s.Namespace == namespace || found == nil && mayShareNamespace(s.Namespace, namespace)
-		isBetterOwner := s.Operated && isNearer && slices.ContainsFunc(s.lead().Operated.Secrets, matches)
+		isBetterOwner := s.Operated && isNearer && slices.ContainsFunc(s.largestMember().Operated.Secrets, matches)
 		if isBetterOwner {
 			found = s
 		}

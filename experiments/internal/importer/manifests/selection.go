@@ -9,6 +9,8 @@ import (
 	"strings"
 )
 
+// This file finds the nodes that pods may run on. A system's members are its controllers, such as Deployments.
+
 const hostLabel = "kubernetes.io/hostname"
 
 // commonLabel matches node labels that all nodes of a zone usually share, and that therefore define no pool.
@@ -86,7 +88,7 @@ func (c *cluster) hostsOf(p *podSpec) (names []string) {
 			return nil
 		}
 		for _, name := range term.MatchExpressions[i].Values {
-			if !objectName.MatchString(name) { // a placeholder still stands for one host
+			if !validObjectName.MatchString(name) { // a placeholder still stands for one host
 				name = "node"
 			}
 			names = append(names, name)
@@ -120,7 +122,7 @@ func (p *podSpec) labelledNodes() selection {
 				continue
 			}
 			asked = append(asked, fmt.Sprint(strings.ToLower(e.Key), slices.Sorted(slices.Values(e.Values))))
-			namesPool := len(e.Values) == 1 && e.Values[0] != "true" && objectName.MatchString(e.Values[0])
+			namesPool := len(e.Values) == 1 && e.Values[0] != "true" && validObjectName.MatchString(e.Values[0])
 			if namesPool {
 				name = e.Values[0] + "-nodes"
 			}
@@ -140,7 +142,7 @@ func (c *cluster) nodesByZone(n selection) map[string]int64 {
 	for name := range strings.FieldsSeq(n.hosts) {
 		labels := valueOr(c.find("Node", "", name), object{}).Metadata.Labels
 		zone := cmp.Or(labels[zoneLabel], labels[oldZoneLabel])
-		if !objectName.MatchString(zone) {
+		if !validObjectName.MatchString(zone) {
 			return nil
 		}
 		zones[zone]++

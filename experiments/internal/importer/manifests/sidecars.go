@@ -8,6 +8,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file detects service meshes. A system's members are its controllers, such as Deployments. Product is the kind
+// of a store or broker, and "" for a service. DoubtRedundancy records a question for the user about a possible single
+// point of failure.
+
 // namespace returns the metadata of a system's Namespace. It has no name if the manifests lack it.
 func (s *system) namespace() metadata {
 	all := s.cluster.objects["Namespace"]
@@ -32,9 +36,9 @@ func (o *object) refusesSidecar() bool {
 	return o.pod().HostNetwork.Value || !slices.Contains([]string{"", "true", "yes", "y", "on"}, wish)
 }
 
-// injected reports whether the manifests show that the pods get Istio's sidecar.
-func (s *system) injected() bool {
-	o, space := s.lead(), s.namespace()
+// hasIstioSidecar reports whether the manifests show that the pods get Istio's sidecar.
+func (s *system) hasIstioSidecar() bool {
+	o, space := s.largestMember(), s.namespace()
 	switch policy := space.Labels["istio-injection"]; {
 	case s.hasContainer("istio-proxy"):
 		return true
@@ -57,12 +61,12 @@ func (o *object) hasContainer(name string) bool {
 // hasContainer reports whether the system's pods have the named container. It also checks exported Pod objects,
 // which include injected sidecars.
 func (s *system) hasContainer(name string) bool {
-	o := s.lead()
+	o := s.largestMember()
 	return o.hasContainer(name) || slices.ContainsFunc(s.cluster.objects["Pod"], func(pod *object) bool { return o.selects(pod) && pod.hasContainer(name) })
 }
 
 func (s *system) hasLinkerd() bool {
-	o := s.lead()
+	o := s.largestMember()
 	wish := cmp.Or(o.podMetadata().Annotations.Others[linkerdAnnotation].Value, s.namespace().Annotations.Others[linkerdAnnotation].Value)
 	isInjected := (wish == "enabled" || wish == "ingress") && !o.pod().HostNetwork.Value
 	return s.hasContainer("linkerd-proxy") || isInjected
@@ -70,7 +74,7 @@ func (s *system) hasLinkerd() bool {
 
 // dataplaneMode returns Istio's dataplane mode label of the pods or their namespace: "ambient", "none" or "".
 func (s *system) dataplaneMode() string {
-	return cmp.Or(s.lead().labels()[ambientLabel], s.namespace().Labels[ambientLabel])
+	return cmp.Or(s.largestMember().labels()[ambientLabel], s.namespace().Labels[ambientLabel])
 }
 
 // hasWaypoint reports whether calls from the ambient mesh to a system pass a proxy that applies Istio's rules.
@@ -106,14 +110,14 @@ func (c *cluster) findSidecars() {
 	hasWaypoints := slices.ContainsFunc(c.systems, (*system).hasWaypoint)
 	showsInjection := map[string]bool{} // by namespace
 	for _, s := range c.systems {
-		showsInjection[s.Namespace] = showsInjection[s.Namespace] || s.injected()
+		showsInjection[s.Namespace] = showsInjection[s.Namespace] || s.hasIstioSidecar()
 	}
 	for _, s := range c.systems {
 		mode := s.dataplaneMode()
 		isUnspecified := s.namespace().Name == "" && mode == "" && !showsInjection[s.Namespace]
-		isAssumedInMesh := hasRules && isUnspecified && !s.lead().refusesSidecar()
+		isAssumedInMesh := hasRules && isUnspecified && !s.largestMember().refusesSidecar()
 		switch {
-		case s.injected(): // keeps the default, ThroughIstio
+		case s.hasIstioSidecar(): // keeps the default, ThroughIstio
 		case s.hasLinkerd():
 			s.Egress = workload.ThroughOtherMesh
 		case mode == "ambient", isUnspecified && hasWaypoints:
@@ -124,9 +128,9 @@ func (c *cluster) findSidecars() {
 	}
 }
 
-// findChannels sets BindsChannels. A Service with a cluster IP balances connections rather than requests, so each
-// long-lived gRPC channel stays with one pod.
-func (s *system) findChannels() {
+// findPinnedGRPCChannels sets BindsChannels. A Service with a cluster IP balances connections rather than requests,
+// so each long-lived gRPC channel stays with one pod.
+func (s *system) findPinnedGRPCChannels() {
 	if s.maxPods() < 2 || !s.speaksHTTP2() {
 		return
 	}

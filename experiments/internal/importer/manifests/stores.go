@@ -12,6 +12,12 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file reads operator-managed stores, and checks their redundancy. Each read function fills in o and returns any
+// further objects that the resource implies. Operated describes what the operator creates, such as Services and
+// Secrets. Product is the kind of a store or broker, and "" for a service. Sign is the evidence for a guessed
+// program, or "" if its image identifies it. DoubtRedundancy records a question for the user about a possible single
+// point of failure.
+
 // statefulSetOverride is how some resources change the pods of their operator.
 type statefulSetOverride struct {
 	Spec struct{ Template struct{ Spec podSpec } }
@@ -30,7 +36,7 @@ func readRabbitMQ(n *yaml.Node, o *object) []*object {
 	}
 	o.setPods("rabbitmq", valueOr(spec.Set.Replicas, 1), pod)
 	o.Replication.Read([]workload.Setting{{Value: spec.RabbitMQ.AdditionalConfig}})
-	o.Operated = &operated{Services: o.suffixed("", "-nodes"), Secrets: o.suffixed("-default-user"), Failover: true}
+	o.Operated = &operated{Services: o.namesWithSuffixes("", "-nodes"), Secrets: o.namesWithSuffixes("-default-user"), Failover: true}
 	return nil
 }
 
@@ -42,7 +48,7 @@ func readMongoDB(n *yaml.Node, o *object) []*object {
 		StatefulSet       statefulSetOverride
 	}](n)
 	o.setPods("mongo", spec.Members, spec.StatefulSet.Spec.Template.Spec)
-	o.Operated = &operated{Services: o.suffixed("-svc"), Failover: true}
+	o.Operated = &operated{Services: o.namesWithSuffixes("-svc"), Failover: true}
 	for _, user := range spec.Users {
 		usual := o.Metadata.Name + "-" + cmp.Or(user.DB, "admin") + "-" + user.Name
 		o.Operated.Secrets = append(o.Operated.Secrets, cmp.Or(user.ConnectionStringSecretName, usual))
@@ -65,14 +71,14 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 		Pod         podSpec `yaml:",inline"`
 	}](n)
 	o.setPods("redis", valueOr(spec.ClusterSize, 1), spec.Pod)
-	o.Operated = &operated{Services: o.suffixed("", "-master", "-replica", "-headless")}
+	o.Operated = &operated{Services: o.namesWithSuffixes("", "-master", "-replica", "-headless")}
 	return nil
 }
 
 // collapseUnreplicated counts pods that hold data as one machine if nothing replicates the data between them. For
 // example, a Deployment of three PostgreSQL pods is three unrelated databases, and provides no redundancy.
 func (s *system) collapseUnreplicated() {
-	hasStableNames := s.Operated || s.lead().Kind == "StatefulSet"
+	hasStableNames := s.Operated || s.largestMember().Kind == "StatefulSet"
 	holdsData := s.Product != "" && s.Product != "memcached"
 	isUnreplicated := holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers()
 	if isUnreplicated {
@@ -89,21 +95,21 @@ func (s *system) collapseUnreplicated() {
 // hasOwnDatabase reports whether each pod of an application runs a database container whose data no other pod has.
 // Caches do not count. The database must be recognized by its image, because a pooler listens on the same port.
 func (s *system) hasOwnDatabase() bool {
-	return s.Product == "" && slices.ContainsFunc(s.lead().pod().Containers, func(c container) bool {
-		program := workload.Identify(c.signs())
-		return program.IsDatabase() && program.Sign == "" && !c.signs().Elects(program.Product)
+	return s.Product == "" && slices.ContainsFunc(s.largestMember().pod().Containers, func(c container) bool {
+		program := workload.Identify(c.evidence())
+		return program.IsDatabase() && program.Sign == "" && !c.evidence().Elects(program.Product)
 	})
 }
 
 // standbyService matches what operators add to the name of a store for the Service that leaves out its primary.
 var standbyService = regexp.MustCompile(`^-(ro|repl|replicas?)($|\.)`)
 
-// doubtOnlyStandby raises a question if s calls the standby-only Service of a two-instance store. If either
+// askAboutOnlyStandby raises a question if s calls the standby-only Service of a two-instance store. If either
 // instance fails, the survivor is the primary and that Service has no endpoints.
-func (s *system) doubtOnlyStandby(store *system, host string) {
+func (s *system) askAboutOnlyStandby(store *system, host string) {
 	const pair = 2
-	isPair := store.Operated && store.lead().replicas() == pair
-	if isPair && standbyService.MatchString(strings.TrimPrefix(host, store.lead().Metadata.Name)) {
+	isPair := store.Operated && store.largestMember().replicas() == pair
+	if isPair && standbyService.MatchString(strings.TrimPrefix(host, store.largestMember().Metadata.Name)) {
 		why := fmt.Sprintf("it connects to the standbys of %q, and no standby is left after one machine fails", store.Name)
 		s.DoubtRedundancy("standby-of-"+store.Name, why)
 	}

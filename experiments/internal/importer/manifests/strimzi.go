@@ -10,6 +10,10 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file reads Strimzi's Kafka resources. Each read function fills in o and returns any further objects that the
+// resource implies. Operated describes what the operator creates, such as Services and Secrets. Voters are the
+// controllers or ZooKeeper servers.
+
 const strimziCluster = "strimzi.io/cluster"
 
 // strimziPart has the fields of Kafka's brokers, a KafkaNodePool and a KafkaTopic.
@@ -33,7 +37,7 @@ func readKafka(n *yaml.Node, o *object) []*object {
 	o.Replication = workload.Replication{
 		Copies: int64(config.Copies), InSync: int64(config.InSync), OffsetCopies: int64(config.OffsetCopies), Voters: int64(spec.ZooKeeper.Replicas),
 	}
-	o.Operated = &operated{Services: o.suffixed("-kafka-bootstrap", "-kafka-brokers"), Label: strimziCluster, Failover: true}
+	o.Operated = &operated{Services: o.namesWithSuffixes("-kafka-bootstrap", "-kafka-brokers"), Label: strimziCluster, Failover: true}
 	for _, listener := range spec.Kafka.Listeners {
 		o.Operated.Services = append(o.Operated.Services, o.Metadata.Name+"-kafka-"+listener.Name+"-bootstrap")
 	}
@@ -70,7 +74,7 @@ func (c *cluster) ofKafka(kafka *object, kind string) []*object {
 // completeKafka applies the KafkaNodePools and KafkaTopics of a Strimzi cluster. Pools with brokers replace the
 // broker count of the Kafka resource.
 func (s *system) completeKafka() {
-	kafka := s.lead()
+	kafka := s.largestMember()
 	var brokers []*object
 	for _, pool := range s.cluster.ofKafka(kafka, "KafkaNodePool") {
 		s.Replication.Voters += pool.Replication.Voters

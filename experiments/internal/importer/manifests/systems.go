@@ -9,26 +9,30 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file groups controllers into systems. Product is the kind of a store or broker, and "" for a service. Operated
+// is set if a Kubernetes operator manages the pods. Keys are the system's own scenario keys, and Policy holds those
+// of each call to it.
+
 // system is a workload with the objects that it is made of.
 type system struct {
 	workload.Workload
-	cluster     *cluster
-	members     []*object // its controllers, such as Deployments, the largest first; never empty
-	services    []*object
-	autoscalers map[*object]*object // by member
-	budgets     []*object
-	routes      []route // Istio routes to it from inside the mesh
-	outerRoutes []route // Istio routes to it from gateways
-	rule        *object // its DestinationRule
-	nodes       selection
-	sharesNodes bool               // it runs on a node pool rather than on dedicated machines
-	authURLs    []workload.Setting // called by an Ingress before each request to it
-	mentions    []mention          // where callers expect it, if its manifest sets no namespace
+	cluster         *cluster
+	members         []*object // its controllers, such as Deployments, the largest first; never empty
+	services        []*object
+	autoscalers     map[*object]*object // by member
+	budgets         []*object
+	routes          []route // Istio routes to it from inside the mesh
+	gatewayRoutes   []route // Istio routes to it from gateways
+	destinationRule *object // its DestinationRule
+	nodes           selection
+	sharesNodes     bool               // it runs on a node pool rather than on dedicated machines
+	authURLs        []workload.Setting // called by an Ingress before each request to it
+	mentions        []mention          // where callers expect it, if its manifest sets no namespace
 }
 
-// lead returns the controller with the most pods, whose settings represent the whole system.
-func (s *system) lead() *object    { return s.members[0] }
-func (s *system) note(text string) { s.cluster.note(s.Name, text) }
+// largestMember returns the controller with the most pods, whose settings represent the whole system.
+func (s *system) largestMember() *object { return s.members[0] }
+func (s *system) note(text string)       { s.cluster.note(s.Name, text) }
 
 func (s *system) noteIf(is bool, text string) {
 	if is {
@@ -36,8 +40,8 @@ func (s *system) noteIf(is bool, text string) {
 	}
 }
 
-// guess marks the key at a dotted path as guessed. The reason becomes a comment in the scenario.
-func (s *system) guess(path, why string) {
+// markGuessed marks the key at a dotted path as guessed. The reason becomes a comment in the scenario.
+func (s *system) markGuessed(path, why string) {
 	if s.Guesses == nil {
 		s.Guesses = map[string]string{}
 	}
@@ -127,7 +131,7 @@ func (c *cluster) group(controllers []*object) {
 	add := func(name string, members ...*object) {
 		s := &system{cluster: c, members: members, autoscalers: map[*object]*object{}}
 		slices.SortStableFunc(members, func(a, b *object) int { return cmp.Compare(b.replicas(), a.replicas()) })
-		s.Name, s.Namespace, s.Product = name, s.lead().Metadata.Namespace, s.lead().main().product()
+		s.Name, s.Namespace, s.Product = name, s.largestMember().Metadata.Namespace, s.largestMember().mainContainer().product()
 		c.systems = append(c.systems, s)
 		for _, o := range members {
 			of[o] = s
@@ -137,9 +141,9 @@ func (c *cluster) group(controllers []*object) {
 		all := chosen[service]
 		staysApart := func(o *object) bool {
 			first := all[0]
-			isUnrelated := o.Metadata.Namespace != first.Metadata.Namespace || o.main().product() != first.main().product()
+			isUnrelated := o.Metadata.Namespace != first.Metadata.Namespace || o.mainContainer().product() != first.mainContainer().product()
 			// A metrics Service may select different programs, which also have Services of their own.
-			hasOtherRole := (alone[o] || alone[first]) && o.role() != first.role()
+			hasOtherRole := (alone[o] || alone[first]) && o.programKey() != first.programKey()
 			return of[o] != nil || isUnrelated || hasOtherRole
 		}
 		if len(all) > 1 && !slices.ContainsFunc(all, staysApart) {
@@ -184,11 +188,11 @@ func (c *cluster) name() {
 		for _, service := range s.services {
 			name := service.Metadata.Name
 			c.hosts[name] = append(c.hosts[name], host{cmp.Or(service.Metadata.Namespace, s.Namespace), s})
-			if s.Name == name+"-"+s.lead().labels()["version"] || s.Name == name+"-deployment" {
+			if s.Name == name+"-"+s.largestMember().labels()["version"] || s.Name == name+"-deployment" {
 				s.Name = name
 			}
 		}
-		if s.lead().Operated != nil {
+		if s.largestMember().Operated != nil {
 			s.applyOperator()
 		} else if s.services == nil && c.find("Service", s.Namespace, s.Name) == nil {
 			// An export may lack the Services, which are mostly named as their Deployments are.
@@ -209,7 +213,7 @@ func (c *cluster) name() {
 		s.Name, taken[name] = name, true
 		for _, alias := range aliases {
 			isNew := alias != name && !slices.Contains(s.Aliases, alias)
-			if isNew && objectName.MatchString(alias) {
+			if isNew && validObjectName.MatchString(alias) {
 				s.Aliases = append(s.Aliases, alias)
 			}
 		}
@@ -219,7 +223,7 @@ func (c *cluster) name() {
 
 // aliases returns the service names that traces may use for s, the most reliable first.
 func (s *system) aliases() (all []string) {
-	for _, v := range s.variables(s.lead().main()) {
+	for _, v := range s.variables(s.largestMember().mainContainer()) {
 		if v.Name == "otel_service_name" {
 			all = append(all, v.Value)
 		} else if _, rest, has := strings.Cut(","+v.Value, ",service.name="); has && v.Name == "otel_resource_attributes" {
@@ -232,9 +236,9 @@ func (s *system) aliases() (all []string) {
 		}
 	}
 	if s.Operated {
-		all = append(all, s.lead().Operated.Services...)
+		all = append(all, s.largestMember().Operated.Services...)
 	}
-	return append(all, s.lead().labels()["app"], s.lead().labels()["app.kubernetes.io/name"])
+	return append(all, s.largestMember().labels()["app"], s.largestMember().labels()["app.kubernetes.io/name"])
 }
 
 // describe writes the system's scenario keys. It runs last, when all objects are attached to their systems.
@@ -246,8 +250,8 @@ func (s *system) describe() {
 	k, policy := s.keys(), s.keys()
 	s.cpu(k)
 	s.mesh(k, policy)
-	s.findChannels()
-	k.group("deploy", "", s.deploy())
+	s.findPinnedGRPCChannels()
+	k.group("deploy", noShorthand, s.deploy())
 	s.autoscale(k)
 	s.Keys, s.Policy = k.entries, policy.entries
 	s.noteIf(len(s.members) > 1, "several deployments behind one Service are one system, with the settings of the largest")

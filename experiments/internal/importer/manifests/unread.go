@@ -11,6 +11,11 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file reports what the import may have overlooked. Miss records a missing call: a possible dependency that
+// becomes a question for the user. Product is the kind of a store or broker, and "" for a service. Auxiliary roles
+// are load generators, jobs, admin tools and telemetry. Follow searches settings for addresses. The type present
+// records only whether a field is set.
+
 // These heuristics decide from a custom resource's group and kind whether requests may depend on it.
 var (
 	auxiliaryGroup = regexp.MustCompile(`monitoring|grafana|telemetry|jaeger|victoriametrics|logging|fluent|kibana|beat\.|cert-manager|secret|istio|tekton|` +
@@ -29,7 +34,7 @@ var partsOfStores = []groupKind{
 }
 
 func (k groupKind) isCustom() bool {
-	return strings.Contains(k.group, ".") && !strings.HasSuffix(k.group, ".k8s.io") && objectName.MatchString(k.group)
+	return strings.Contains(k.group, ".") && !strings.HasSuffix(k.group, ".k8s.io") && validObjectName.MatchString(k.group)
 }
 
 func (k groupKind) String() string {
@@ -63,15 +68,15 @@ const unreadKind = "unread resource"
 
 // unreadServer returns the placeholder for a resource for which mayServe is true.
 func unreadServer(k groupKind, name string) *object {
-	if !objectName.MatchString(name) {
+	if !validObjectName.MatchString(name) {
 		name = "unnamed"
 	}
 	return &object{Kind: unreadKind, Metadata: metadata{Name: k.kind + " " + name}, Group: k.group}
 }
 
-// missUnread records a missing call for each part of the application that may be absent from the scenario, so that
+// askAboutUnread records a missing call for each part of the application that may be absent from the scenario, so that
 // no check passes on an incomplete model. The real caller is unknown, so they are attached to an entry point.
-func (c *cluster) missUnread() {
+func (c *cluster) askAboutUnread() {
 	services := slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Product != "" || s.Role.IsAuxiliary() })
 	if len(services) == 0 { // the importer moves the missing calls to a service
 		services = slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Role == workload.Telemetry })
@@ -96,7 +101,7 @@ func (c *cluster) missUnread() {
 	}
 	for _, o := range c.objects["Service"] {
 		leadsOutside := o.Spec.Selector == nil && c.selected[o] == nil && o.Metadata.Name != "kubernetes"
-		if leadsOutside && !c.followed[o] {
+		if leadsOutside && !c.calledExternalServices[o] {
 			why := fmt.Sprintf("the Service %q points outside the cluster, and no setting shows who calls it", o.Metadata.Name)
 			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: why})
 		}
@@ -108,7 +113,7 @@ func (c *cluster) knowsFurtherStore(o *object) bool {
 	job := &system{cluster: c, members: []*object{o}}
 	job.Namespace, job.Role = o.Metadata.Namespace, workload.Job
 	for _, box := range o.pod().Containers {
-		job.Follow(job.variables(&box), job.reach)
+		job.Follow(job.variables(&box), job.resolveAddress)
 	}
 	return job.KnowsFurtherStore(c.workloads())
 }

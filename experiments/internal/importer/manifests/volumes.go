@@ -8,6 +8,9 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
+// This file examines volumes. A system's members are its controllers, such as Deployments. Miss records a missing
+// call: a possible dependency that becomes a question for the user.
+
 // storage holds the fields of claims and volumes that show whether data is on a node's own disk.
 type storage struct {
 	VolumeName, StorageClassName string
@@ -22,12 +25,12 @@ func (s *system) keepsDataOnNode() bool {
 	if s.hasOwnDatabase() {
 		return true // like a standalone database pod, which is not rescheduled either
 	}
-	for _, v := range s.lead().pod().Volumes {
+	for _, v := range s.largestMember().pod().Volumes {
 		if path := v.HostPath.Value.Path; path != "" && !systemPath.MatchString(path) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(s.lead().claims(), func(name string) bool {
+	return slices.ContainsFunc(s.largestMember().claims(), func(name string) bool {
 		claim := s.cluster.find("PersistentVolumeClaim", s.Namespace, name)
 		return claim != nil && s.cluster.isLocal(claim.Storage)
 	})
@@ -41,8 +44,8 @@ func (c *cluster) isLocal(claim storage) bool {
 	})
 }
 
-// missInjected records missing calls for NFS mounts, and for secrets that Vault or a CSI driver injects.
-func (s *system) missInjected(o *object) {
+// askAboutInjected records missing calls for NFS mounts, and for secrets that Vault or a CSI driver injects.
+func (s *system) askAboutInjected(o *object) {
 	hasSecrets := false
 	for name := range o.podMetadata().Annotations.Others {
 		hasSecrets = hasSecrets || strings.HasPrefix(name, "vault.hashicorp.com/agent-inject-secret")

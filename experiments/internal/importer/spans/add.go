@@ -5,6 +5,10 @@ import (
 	"slices"
 )
 
+// This file turns a parsed JSON object (a draft) into a Span. d.text holds the object's raw values, indexed by
+// property. Declined marks a 4xx response that is not a failure, Follows a span that its parent does not wait for,
+// and Shared a Zipkin server span with the ID of its client span.
+
 // unknown is the service of a span that names none.
 const unknown = "unknown"
 
@@ -41,10 +45,10 @@ const batchMax = 1000
 // add converts a parsed object to a span and adds it to the set. A span with a malformed parent ID is rejected,
 // because it would look like a root span and count as external traffic.
 func (r *reader) add(d *draft) {
-	d.translate()
+	d.normalizeLibraryTags()
 	self, ok := d.ref()
 	parent, parentOK := decodeSpanID(d.text[parentID])
-	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[shared] == "true", Sampled: d.sampled()}
+	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[shared] == "true", Sampled: d.samplingProbability()}
 	isMalformed := !ok || !parentOK || r.hasWrongType
 	if isMalformed || !span.applyReferences(d.links) {
 		r.unusable++
@@ -56,9 +60,9 @@ func (r *reader) add(d *draft) {
 	span.Operation, span.Batch = r.set.operation(d.operation()), uint16(min(parseCount(d.text[batch]), batchMax))
 	span.Failed, span.TimedOut = d.outcome(span.Operation.Kind)
 	span.Declined = !span.Failed && parseCount(d.text[httpStatus])/100 == 4
-	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.hints.intern(processHint{clip(d.text[processKey]), d.process()})})
+	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.hints.intern(processHint{printablePrefix(d.text[processKey]), d.process()})})
 	r.set.add(span)
-	r.err = r.set.check()
+	r.err = r.set.checkLimits()
 	r.limit(len(r.hints), ProcessesMax, "instances of services")
 }
 
@@ -82,12 +86,12 @@ func (s *Span) applyReferences(links []link) bool {
 	return true
 }
 
-// assign sets the process of the spans in r.waiting[first:], and removes them from that list. resourceOf looks up
-// a resource by Jaeger's process ID.
-func (r *reader) assign(first int, resourceOf func(key string) resource) {
+// assignProcesses sets the process of the spans in r.waiting[first:], and removes them from that list. resourceOf
+// looks up a resource by Jaeger's process ID.
+func (r *reader) assignProcesses(first int, resourceOf func(key string) resource) {
 	for _, w := range r.waiting[first:] {
 		from, span := resourceOf(w.hint.key), r.set.at(w.index)
-		p := from.or(w.hint.Process).or(Process{Instance: from.host})
+		p := from.filledFrom(w.hint.Process).filledFrom(Process{Instance: from.host})
 		if p.IsUnnamed() {
 			p.Service = cmp.Or(p.Workload, p.Service)
 		}
@@ -98,11 +102,11 @@ func (r *reader) assign(first int, resourceOf func(key string) resource) {
 			span.Operation = r.set.operation(proxied)
 		}
 	}
-	r.waiting, r.err = r.waiting[:first], r.set.check()
+	r.waiting, r.err = r.waiting[:first], r.set.checkLimits()
 }
 
-// or returns p with its empty fields filled from q.
-func (p Process) or(q Process) Process {
+// filledFrom returns p with its empty fields filled from q.
+func (p Process) filledFrom(q Process) Process {
 	if p.Service == unknown {
 		p.Service = ""
 	}

@@ -8,6 +8,9 @@ import (
 	"unicode"
 )
 
+// This file removes IDs, statements and secrets from names. An operation's Step is its messaging action, such as
+// send, or NoStep if it is not about messaging.
+
 const (
 	anyID    = "{id}"
 	textMax  = 160 // bytes of any field
@@ -15,14 +18,14 @@ const (
 )
 
 // verbs holds the first words of SQL statements and of Redis, memcached and MongoDB commands.
-var verbs = table(map[bool]string{true: `SELECT INSERT UPDATE DELETE UPSERT MERGE REPLACE WITH CALL EXEC EXECUTE BEGIN COMMIT
+var verbs = indexByWord(map[bool]string{true: `SELECT INSERT UPDATE DELETE UPSERT MERGE REPLACE WITH CALL EXEC EXECUTE BEGIN COMMIT
 	ROLLBACK SAVEPOINT CREATE ALTER DROP TRUNCATE GRANT SHOW EXPLAIN COPY LOCK PREPARE DECLARE MATCH QUERY BATCH
 	GET GETS GET_MULTI GETEX GETDEL GETSET MGET SET SETEX PSETEX SETNX MSET ADD CAS TOUCH APPEND DEL UNLINK EXISTS EXPIRE PEXPIRE
 	TTL INCR INCRBY DECR DECRBY KEYS SCAN HGET HMGET HGETALL HSET HMSET HDEL HEXISTS HINCRBY LPUSH RPUSH LPOP RPOP BLPOP BRPOP
 	LRANGE LLEN LTRIM SADD SREM SMEMBERS SISMEMBER ZADD ZREM ZRANGE ZREVRANGE ZRANGEBYSCORE ZSCORE ZINCRBY XADD XREAD XREADGROUP
 	EVAL EVALSHA MULTI PIPELINE PING AUTH HELLO FIND FINDONE FINDANDMODIFY AGGREGATE COUNT`})
 
-var methods = table(map[bool]string{true: "GET DELETE"}) // the HTTP methods that are also database verbs
+var methods = indexByWord(map[bool]string{true: "GET DELETE"}) // the HTTP methods that are also database verbs
 
 // technical matches technical terms that contain digits but are not IDs, such as v1beta1 and sha256.
 var technical = regexp.MustCompile(`^(?i:v\d{1,2}(\.\d{1,2}|(alpha|beta)\d?)?|base64|sha\d{3}|x509|[ila]1\d[ny]|h26\d|route53)$`)
@@ -31,13 +34,14 @@ var technical = regexp.MustCompile(`^(?i:v\d{1,2}(\.\d{1,2}|(alpha|beta)\d?)?|ba
 var patterns = regexp.MustCompile(`\(\?P?<[^)]*\)|\{[^}]*\}`)
 
 // secrets holds the path segments that may be followed by a secret, even one that looks like a plain word.
-var secrets = table(map[bool]string{true: "token tokens secret secrets key keys apikey password session sessions"})
+var secrets = indexByWord(map[bool]string{true: "token tokens secret secrets key keys apikey password session sessions"})
 
 // clauses are pairs of words that show a statement, wherever it is in a name.
 var clauses = [][2]string{{"select ", " from "}, {"insert ", " into "}, {"update ", " set "}, {"delete ", " from "}}
 
-// clip makes a text short and printable. It copies, so that a short part does not keep a long text in memory.
-func clip(text string) string {
+// printablePrefix makes a text short and printable. It copies, so that a short part does not keep a long text in
+// memory.
+func printablePrefix(text string) string {
 	if text == "" {
 		return ""
 	}
@@ -60,7 +64,7 @@ func firstWord(text string) string {
 			_, text, _ = strings.Cut(text, "\n")
 		default:
 			rest := strings.TrimLeftFunc(text, func(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) })
-			return clip(text[:len(text)-len(rest)])
+			return printablePrefix(text[:len(text)-len(rest)])
 		}
 	}
 }
@@ -123,7 +127,7 @@ func cleanHost(name string) string {
 	if isIPv4 || hasOtherSyntax {
 		return ""
 	}
-	return clip(host)
+	return printablePrefix(host)
 }
 
 // secretLengthMin is the shortest segment that is treated as a secret, so that /session/new is kept. It is a
@@ -141,7 +145,7 @@ func cleanPath(path string, declared bool) string {
 			segments[i] = anyID
 		}
 	}
-	return clip(strings.Join(segments, "/"))
+	return printablePrefix(strings.Join(segments, "/"))
 }
 
 // cleanRoute normalizes a route template, which may be a regular expression, and replaces its parameters with
@@ -175,7 +179,7 @@ func cleanName(name string) string {
 			break
 		}
 	}
-	return clip(strings.Join(words, " "))
+	return printablePrefix(strings.Join(words, " "))
 }
 
 // identifierAt returns the offset of the first ID in word, or -1. declared is as in cleanPath.

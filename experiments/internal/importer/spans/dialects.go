@@ -5,13 +5,16 @@ import (
 	"strings"
 )
 
+// This file reads non-standard tags. A fact is one property of a span, whatever a format calls it, and text holds the
+// raw value of each.
+
 // springOutcomes has a status for each outcome of an HTTP request in Spring.
 var springOutcomes = map[string]string{
 	"INFORMATIONAL": "100", "SUCCESS": "200", "REDIRECTION": "300", "CLIENT_ERROR": "400", "SERVER_ERROR": "500", "UNKNOWN": "",
 }
 
-// translate converts library-specific tags to their equivalents in the OpenTelemetry semantic conventions.
-func (f *facts) translate() {
+// normalizeLibraryTags converts library-specific tags to their equivalents in the OpenTelemetry semantic conventions.
+func (f *facts) normalizeLibraryTags() {
 	f.translateSpring()
 	f.translateDrivers()
 }

@@ -15,7 +15,7 @@ import (
 // traces.
 const noEnvironment = "none"
 
-func environmentName(text string) string { return environments.Canonical(clip(text)) }
+func environmentName(text string) string { return environments.Canonical(printablePrefix(text)) }
 
 // Environment holds the traces of one deployment environment, such as production.
 type Environment struct {

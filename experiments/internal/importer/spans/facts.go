@@ -163,9 +163,9 @@ type facts struct {
 	rank [factCount]uint8
 }
 
-// offer records a non-empty attribute value, unless an attribute of equal or better rank has already provided the
-// fact.
-func (f *facts) offer(a attribute, value []byte) {
+// setIfPreferred records a non-empty attribute value, unless an attribute of equal or better rank has already
+// provided the fact.
+func (f *facts) setIfPreferred(a attribute, value []byte) {
 	if a.fact != 0 && len(value) > 0 && (f.text[a.fact] == "" || a.rank < f.rank[a.fact]) {
 		f.text[a.fact], f.rank[a.fact] = string(bytes.TrimSpace(value)), a.rank
 	}
@@ -178,27 +178,27 @@ func (f *facts) isProxy() bool { return f.text[component] == "proxy" }
 // process returns the process that the facts describe. It does not identify the instance by host name, because on
 // a span that attribute may refer to the peer. The host name of a pod is not used as its machine either.
 func (f *facts) process() Process {
-	p := Process{Service: clip(f.text[service]), Namespace: clip(f.text[namespace]), Workload: clip(f.text[workload]), Instance: clip(f.text[instance])}
-	p.Zone, p.Simulated = clip(f.text[zone]), f.text[seed] != ""
+	p := Process{Service: printablePrefix(f.text[service]), Namespace: printablePrefix(f.text[namespace]), Workload: printablePrefix(f.text[workload]), Instance: printablePrefix(f.text[instance])}
+	p.Zone, p.Simulated = printablePrefix(f.text[zone]), f.text[seed] != ""
 	p.Environment = environmentName(f.text[environment])
 	isPod := f.rank[instance] == 1 || f.text[envoyNode] != "" // rank 1 is k8s.pod.name
 	namesProcess := p.Instance != "" || f.text[processID] != ""
 	if !isPod && namesProcess {
-		p.Host = clip(f.text[hostName])
+		p.Host = printablePrefix(f.text[hostName])
 	}
-	p.Host = cmp.Or(clip(f.text[nodeName]), p.Host)
+	p.Host = cmp.Or(printablePrefix(f.text[nodeName]), p.Host)
 	if p.Instance == "" && strings.Count(f.text[envoyNode], "~") == 3 { // Istio's role~address~pod.namespace~domain
 		pod, _, _ := strings.Cut(strings.Split(f.text[envoyNode], "~")[2], ".")
-		p.Instance = clip(pod)
+		p.Instance = printablePrefix(pod)
 	}
-	p.Instance = cmp.Or(p.Instance, clip(f.text[address]), clip(f.text[address6]))
+	p.Instance = cmp.Or(p.Instance, printablePrefix(f.text[address]), printablePrefix(f.text[address6]))
 	return p
 }
 
 // host returns the host name with the process ID, if any. It identifies an instance when no better attribute does.
 func (f *facts) host() string {
 	if f.text[hostName] == "" || f.text[processID] == "" {
-		return clip(f.text[hostName])
+		return printablePrefix(f.text[hostName])
 	}
-	return clip(f.text[hostName] + "/" + f.text[processID])
+	return printablePrefix(f.text[hostName] + "/" + f.text[processID])
 }

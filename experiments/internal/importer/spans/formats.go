@@ -5,6 +5,10 @@ import (
 	"strings"
 )
 
+// This file walks the JSON of all trace formats. A fact is one property of a span, whatever a format calls it, and
+// text holds the raw value of each. r.scalar consumes any value, and so also serves to skip one. r.waiting holds the
+// spans whose process is not yet known.
+
 // The keys of all formats are in one table, because they do not conflict. A key with a scalar value
 // maps to a fact. A key with a nested value maps to one of these constants, which say what it contains.
 const (
@@ -22,7 +26,7 @@ const (
 	holdsAnnotations
 )
 
-var fields = table(map[fact]string{
+var fields = indexByWord(map[fact]string{
 	traceID:     "traceId traceID trace_id",
 	spanID:      "spanId spanID span_id",
 	zipkinID:    "id",
@@ -68,8 +72,8 @@ var (
 
 var errZipkin1 = errors.New("these spans are in the format of Zipkin v1; export them from /api/v2/traces instead")
 
-// table turns lists of words into a map from each word to the key of its list.
-func table[T comparable](lists map[T]string) map[string]T {
+// indexByWord turns lists of words into a map from each word to the key of its list.
+func indexByWord[T comparable](lists map[T]string) map[string]T {
 	byWord := map[string]T{}
 	for value, list := range lists {
 		for word := range strings.FieldsSeq(list) {
@@ -123,9 +127,9 @@ func (r *reader) object(inSpans bool) {
 	switch {
 	case r.err != nil:
 	case d.resource != nil:
-		r.assign(first, func(string) resource { return *d.resource })
+		r.assignProcesses(first, func(string) resource { return *d.resource })
 	case d.processes != nil:
-		r.assign(first, func(key string) resource { return d.processes[key] })
+		r.assignProcesses(first, func(key string) resource { return d.processes[key] })
 	}
 }
 
@@ -139,7 +143,7 @@ func (r *reader) field(d *draft, which fact) {
 		d.holdsSpans = d.holdsSpans || which != holdsMore
 		r.value(which == holdsSpans)
 	case holdsSignal:
-		r.signals++
+		r.nonTraceGroups++
 		r.scalar()
 	case holdsResource:
 		d.resource = new(r.resource())
@@ -182,7 +186,7 @@ func (r *reader) fact(f *facts, which fact) {
 	case which == 0 || which >= factCount:
 		r.scalar()
 	default:
-		f.offer(attribute{fact: which}, r.scalar())
+		f.setIfPreferred(attribute{fact: which}, r.scalar())
 	}
 }
 
@@ -215,7 +219,7 @@ func (r *reader) attributes(f *facts) {
 			if a.fact == errorTag && len(value) == 0 {
 				value = []byte("true")
 			}
-			f.offer(a, value)
+			f.setIfPreferred(a, value)
 		})
 		return
 	}
@@ -234,7 +238,7 @@ func (r *reader) attributes(f *facts) {
 				r.scalar()
 			}
 		})
-		f.offer(a, r.text)
+		f.setIfPreferred(a, r.text)
 	})
 }
 

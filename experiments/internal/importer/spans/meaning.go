@@ -8,22 +8,26 @@ import (
 	"strings"
 )
 
-var kinds = table(map[Kind]string{
+// This file interprets the attributes of a span. A fact is one property of a span, whatever a format calls it, and
+// text holds the raw value of each. Kinds are ordered: Unspecified, Internal, Server, Client, Producer, Consumer. A
+// Step is a messaging action.
+
+var kinds = indexByWord(map[Kind]string{
 	Internal: "1 internal", Server: "2 server", Client: "3 client", Producer: "4 producer", Consumer: "5 consumer",
 })
 
-var steps = table(map[Step]string{
+var steps = indexByWord(map[Step]string{
 	Send: "send publish create", Receive: "receive poll next-message", Handle: "process deliver", Settle: "settle ack nack commit",
 })
 
 // stores maps the names that tracers use for a database, as db.system or as the peer, to one canonical name.
-var stores = table(map[string]string{
+var stores = indexByWord(map[string]string{
 	"postgresql": "postgresql postgres", "mysql": "mysql", "mariadb": "mariadb", "redis": "redis", "valkey": "valkey",
 	"memcached": "memcached memcache", "mongodb": "mongodb mongo", "cassandra": "cassandra",
 	"mssql": "mssql microsoft.sql_server", "dynamodb": "dynamodb aws.dynamodb", "elasticsearch": "elasticsearch",
 })
 
-var brokers = table(map[bool]string{true: "kafka rabbitmq activemq jms pulsar nats"})
+var brokers = indexByWord(map[bool]string{true: "kafka rabbitmq activemq jms pulsar nats"})
 
 // operation returns what the span does, with IDs, statements and credentials removed.
 func (f *facts) operation() Operation {
@@ -35,7 +39,8 @@ func (f *facts) operation() Operation {
 	}
 	urlHost, urlPath := splitURL(url)
 	_, path := splitURL(f.text[httpPath])
-	o.Path = cleanPath(cmp.Or(path, urlPath), false)
+	const isRouteTemplate = false
+	o.Path = cleanPath(cmp.Or(path, urlPath), isRouteTemplate)
 	if o.Route = cleanRoute(f.text[httpRoute]); f.text[rpcMethod] != "" {
 		method, _, _ := strings.Cut(f.text[rpcMethod], "?")
 		o.Route = cleanName(method[strings.LastIndexByte(method, '/')+1:])
@@ -126,7 +131,7 @@ const (
 	cancelled
 )
 
-var rpcClasses = table(map[rpcClass]string{
+var rpcClasses = indexByWord(map[rpcClass]string{
 	clientError:      "3 invalidargument 5 notfound 6 alreadyexists 7 permissiondenied 9 failedprecondition 10 aborted 11 outofrange 16 unauthenticated",
 	serverError:      "2 unknown 8 resourceexhausted 12 unimplemented 13 internal 14 unavailable 15 dataloss",
 	deadlineExceeded: "4 deadlineexceeded",
@@ -153,8 +158,8 @@ func (f *facts) outcome(kind Kind) (failed, timedOut bool) {
 		slices.Contains(strings.Split(f.text[envoyFlags], ","), "UT") // Envoy's flag for an upstream timeout
 }
 
-// sampled returns the probability with which the trace was kept, or 0.
-func (f *facts) sampled() float32 {
+// samplingProbability returns the probability with which the trace was kept, or 0.
+func (f *facts) samplingProbability() float32 {
 	p := probabilityOf(f.text[traceState])
 	if p == 0 && f.text[samplerType] == "probabilistic" {
 		p, _ = strconv.ParseFloat(f.text[samplerParam], 64)

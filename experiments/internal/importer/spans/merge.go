@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// This file merges duplicate spans. Shared marks a Zipkin server span with the ID of its client span, Declined a 4xx
+// response that is not a failure, and Follows a span that its parent does not wait for.
+
 // candidatesMax bounds the search for the other parts of a span, in case a tracer gives all spans one ID.
 const candidatesMax = 8
 
@@ -68,7 +71,7 @@ func (s *Set) join(whole *Span, part Span) {
 	if whole.Links == nil {
 		whole.Links = part.Links
 	}
-	whole.Process = s.processes.intern(whole.Process.or(*part.Process))
+	whole.Process = s.processes.intern(whole.Process.filledFrom(*part.Process))
 	w, p := whole.Operation, part.Operation
 	o := Operation{
 		Kind: cmp.Or(w.Kind, p.Kind), Name: cmp.Or(w.Name, p.Name), Method: cmp.Or(w.Method, p.Method),

@@ -30,10 +30,10 @@ type reader struct {
 
 // tally counts what a file holds besides usable spans.
 type tally struct {
-	traceMarkers int // signs of a trace format, which distinguish an empty export from unrelated JSON
-	unusable     int // malformed spans
-	signals      int // groups of logs, metrics or profiles
-	others       int // documents with none of these
+	traceMarkers   int // signs of a trace format, which distinguish an empty export from unrelated JSON
+	unusable       int // malformed spans
+	nonTraceGroups int // groups of logs, metrics or profiles
+	others         int // documents with none of these
 }
 
 // Read adds the spans of a file, which holds one or more documents of JSON in UTF-8.
@@ -56,7 +56,7 @@ func (s *Set) Read(name string, in io.Reader) error {
 		notes = noteCount(notes, r.damaged, "skipped %s: "+strings.Join(r.skipped, ", "), "damaged line")
 	}
 	notes = noteCount(notes, r.unusable, "skipped %s without usable ids or with fields of the wrong type", "span")
-	notes = noteCount(notes, r.signals, "skipped %s of logs, metrics or profiles", "group")
+	notes = noteCount(notes, r.nonTraceGroups, "skipped %s of logs, metrics or profiles", "group")
 	notes = noteCount(notes, r.others, "skipped %s without spans", "JSON value")
 	if len(notes) == 0 && s.count == before {
 		notes = append(notes, "holds no spans")
@@ -72,12 +72,12 @@ func (s *Set) Read(name string, in io.Reader) error {
 // export.
 func (r *reader) file() error {
 	before := r.set.count
-	for r.peek(); r.ensure(1); r.peek() {
+	for r.peek(); r.ensureBuffered(1); r.peek() {
 		if r.hasPrefix(byteOrderMark) { // of one of several files that were joined
 			r.at += len(byteOrderMark)
 			continue
 		}
-		first := r.breaks + 1
+		first := r.lineBreaks + 1
 		if r.document(); r.err == nil {
 			continue
 		}
@@ -91,7 +91,7 @@ func (r *reader) file() error {
 		if !isSyntaxError || isMultiline {
 			return err
 		}
-		r.resume()
+		r.skipToNextDocument()
 		r.damage, r.damaged = cmp.Or(r.damage, err), r.damaged+r.line-first+1
 		for ; first <= r.line && len(r.skipped) < notesMax; first++ {
 			r.skipped = append(r.skipped, fmt.Sprint(first))
@@ -108,7 +108,7 @@ func (r *reader) file() error {
 		return r.damage
 	case r.unusable > 0:
 		return errors.New("no span has a usable trace id and span id, and fields of the right types")
-	case r.traceMarkers == 0 && r.signals > 0:
+	case r.traceMarkers == 0 && r.nonTraceGroups > 0:
 		return fmt.Errorf("%w: it holds only logs, metrics or profiles", ErrNoTraces)
 	case r.traceMarkers == 0:
 		return ErrNoTraces
@@ -126,8 +126,9 @@ func (r *reader) document() {
 			r.opening = opening
 		}
 	}
-	if r.value(false); r.err == nil {
-		r.assign(0, func(string) resource { return resource{} })
+	const underSpansKey = false
+	if r.value(underSpansKey); r.err == nil {
+		r.assignProcesses(0, func(string) resource { return resource{} })
 	}
 	if r.err != nil {
 		r.set.count, r.tally, r.waiting = count, before, nil

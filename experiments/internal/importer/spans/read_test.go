@@ -220,10 +220,10 @@ func TestTooManyPathsAreAllShortened(t *testing.T) {
 		s.add(Span{Operation: s.operation(Operation{Name: "GET /api/users/" + word(i), Route: "/api/users/{id}/cart"})})
 	}
 	want := Operation{Name: "GET /api/users/{id}", Route: "/api/users/{id}/cart"}
-	if err := s.check(); err != nil || *s.at(0).Operation != want || s.at(0).Operation != s.at(OperationsMax).Operation {
+	if err := s.checkLimits(); err != nil || *s.at(0).Operation != want || s.at(0).Operation != s.at(OperationsMax).Operation {
 		t.Errorf("got %+v and %v", s.at(0).Operation, err)
 	}
-	if s.links = SpansMax + 1; !errors.Is(s.check(), ErrLimit) {
+	if s.links = SpansMax + 1; !errors.Is(s.checkLimits(), ErrLimit) {
 		t.Error("the links have no limit")
 	}
 }

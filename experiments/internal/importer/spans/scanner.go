@@ -20,22 +20,22 @@ var nonFinite = map[string]bool{"NaN": true, "Infinity": true, "-Infinity": true
 // scanner reads JSON in one pass. A json.Decoder scans each span twice, and with it reading took
 // more than twice the time of plain decoding. After an error, all methods return at once.
 type scanner struct {
-	in      io.Reader
-	inErr   error // why no more input comes
-	buffer  []byte
-	at      int    // the read position in buffer
-	before  int64  // bytes before the buffer
-	breaks  int    // line ends so far
-	begin   int64  // the input offset at which the current line starts
-	line    int    // of the last byte that was taken, from 1
-	depth   int    // the number of open lists and objects
-	opening string // the element of openings with which the document starts, or ""
-	err     error
+	in         io.Reader
+	inErr      error // why no more input comes
+	buffer     []byte
+	at         int    // the read position in buffer
+	before     int64  // bytes before the buffer
+	lineBreaks int    // line ends so far
+	begin      int64  // the input offset at which the current line starts
+	line       int    // of the last byte that was taken, from 1
+	depth      int    // the number of open lists and objects
+	opening    string // the element of openings with which the document starts, or ""
+	err        error
 }
 
-// ensure reads until size unread bytes are buffered, and reports whether they are. It may move the buffered bytes,
-// which invalidates slices of the buffer.
-func (s *scanner) ensure(size int) bool {
+// ensureBuffered reads until size unread bytes are buffered, and reports whether they are. It may move the buffered
+// bytes, which invalidates slices of the buffer.
+func (s *scanner) ensureBuffered(size int) bool {
 	for len(s.buffer)-s.at < size && s.inErr == nil {
 		rest := s.buffer[:copy(s.buffer, s.buffer[s.at:])]
 		s.buffer, s.before, s.at = slices.Grow(rest, 16<<10), s.before+int64(s.at), 0
@@ -51,7 +51,7 @@ func (s *scanner) ensure(size int) bool {
 
 // hasPrefix reports whether the unread input starts with text.
 func (s *scanner) hasPrefix(text string) bool {
-	return s.ensure(len(text)) && string(s.buffer[s.at:s.at+len(text)]) == text
+	return s.ensureBuffered(len(text)) && string(s.buffer[s.at:s.at+len(text)]) == text
 }
 
 func (s *scanner) column() int64 { return s.before + int64(s.at) - s.begin + 1 }
@@ -61,12 +61,12 @@ func (s *scanner) peek() byte {
 	if s.at < len(s.buffer) && s.buffer[s.at] > ' ' && s.err == nil {
 		return s.buffer[s.at]
 	}
-	for s.err == nil && (s.at < len(s.buffer) || s.ensure(1)) {
+	for s.err == nil && (s.at < len(s.buffer) || s.ensureBuffered(1)) {
 		switch c := s.buffer[s.at]; c {
 		case ' ', '\t', '\r':
 			s.at++
 		case '\n':
-			s.at, s.breaks, s.begin = s.at+1, s.breaks+1, s.before+int64(s.at)+1
+			s.at, s.lineBreaks, s.begin = s.at+1, s.lineBreaks+1, s.before+int64(s.at)+1
 			// A line that was cut off where a value is due must not take the next line for that value.
 			startsNextDocument := s.depth > 0 && s.opening != "" && s.hasPrefix(s.opening) && !s.hasPrefix(`{"resource"`)
 			if startsNextDocument {
@@ -84,7 +84,7 @@ func (s *scanner) take(c byte) bool {
 	if s.peek() != c {
 		return false
 	}
-	s.at, s.line = s.at+1, s.breaks+1
+	s.at, s.line = s.at+1, s.lineBreaks+1
 	return true
 }
 
@@ -99,23 +99,23 @@ func (s *scanner) expect(c byte) {
 func (s *scanner) fail() {
 	switch {
 	case s.err != nil:
-	case !s.ensure(1), s.hasPrefix("\n"), s.hasPrefix("\r"), s.depth > 0 && s.atDocument():
+	case !s.ensureBuffered(1), s.hasPrefix("\n"), s.hasPrefix("\r"), s.depth > 0 && s.atDocument():
 		s.err = errTruncated
 	default:
-		s.line, s.err = s.breaks+1, syntaxError{fmt.Errorf("the JSON is damaged at byte %d of the line", s.column())}
+		s.line, s.err = s.lineBreaks+1, syntaxError{fmt.Errorf("the JSON is damaged at byte %d of the line", s.column())}
 	}
 }
 
 func (s *scanner) atDocument() bool { return s.column() == 1 && (s.hasPrefix("{") || s.hasPrefix("[")) }
 
-// resume drops all input up to a line that may begin a document.
-func (s *scanner) resume() {
-	for s.err, s.depth = nil, 0; (s.peek() != 0 || s.ensure(1)) && !s.atDocument(); {
+// skipToNextDocument drops all input up to a line that may begin a document.
+func (s *scanner) skipToNextDocument() {
+	for s.err, s.depth = nil, 0; (s.peek() != 0 || s.ensureBuffered(1)) && !s.atDocument(); {
 		size := bytes.IndexByte(s.buffer[s.at:], '\n')
 		if size < 0 {
 			size = len(s.buffer) - s.at
 		}
-		s.at, s.line = s.at+size, s.breaks+1
+		s.at, s.line = s.at+size, s.lineBreaks+1
 	}
 }
 
@@ -163,7 +163,7 @@ func (s *scanner) scalar() []byte {
 // quoted reads a JSON string and returns its contents. A string without escapes is returned without copying.
 func (s *scanner) quoted() []byte {
 	size, hasEscapes := 1, false
-	for s.line = s.breaks + 1; s.ensure(size + 1); {
+	for s.line = s.lineBreaks + 1; s.ensureBuffered(size + 1); {
 		rest := s.buffer[s.at:]
 		for size < len(rest) && rest[size] != '"' && rest[size] != '\\' && rest[size] >= ' ' {
 			size++
@@ -172,7 +172,7 @@ func (s *scanner) quoted() []byte {
 			continue
 		}
 		if rest[size] == '\\' {
-			if size, hasEscapes = size+1, true; s.ensure(size+1) && s.buffer[s.at+size] >= ' ' {
+			if size, hasEscapes = size+1, true; s.ensureBuffered(size+1) && s.buffer[s.at+size] >= ' ' {
 				size++
 			}
 			continue
@@ -199,7 +199,7 @@ func (s *scanner) quoted() []byte {
 // literal reads a number, a boolean or null, and returns its text, or nil for null.
 func (s *scanner) literal() []byte {
 	size, isWhole := 0, true
-	for ; s.err == nil && (s.at+size < len(s.buffer) || s.ensure(size+1)); size++ {
+	for ; s.err == nil && (s.at+size < len(s.buffer) || s.ensureBuffered(size+1)); size++ {
 		if c := s.buffer[s.at+size]; c <= ' ' || c == ',' || c == '}' || c == ']' || c == '{' || c == '[' || c == '"' {
 			break
 		} else if c < '0' || c > '9' {
@@ -211,7 +211,7 @@ func (s *scanner) literal() []byte {
 		s.fail()
 		return nil
 	}
-	if s.at, s.line = s.at+size, s.breaks+1; text[0] == 'n' {
+	if s.at, s.line = s.at+size, s.lineBreaks+1; text[0] == 'n' {
 		return nil
 	}
 	return bytes.TrimSuffix(text, []byte(".0")) // some tools write all numbers as fractions

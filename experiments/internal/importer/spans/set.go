@@ -76,10 +76,10 @@ func (s *Set) add(span Span) {
 
 func (s *Set) operation(o Operation) *Operation { return s.operations.intern(o.shorten(s.shortened)) }
 
-// check returns an error if the set exceeds a limit. If there are too many distinct operations, it first shortens
+// checkLimits returns an error if the set exceeds a limit. If there are too many distinct operations, it first shortens
 // their names. It shortens all of them, because sparing the earlier ones would make the result depend on span
 // order.
-func (s *Set) check() error {
+func (s *Set) checkLimits() error {
 	for len(s.operations) > OperationsMax && s.shortened < stepsMax {
 		old, shorter := s.operations, map[*Operation]*Operation{}
 		s.operations, s.shortened = nil, s.shortened+1

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file finds host names in configuration. A store describes a database, cache or broker product; genericStores
+// stand for a category, as in DB_HOST. OtherStore is the kind for products that nines has no model of.
+
 // Unknown stands for a value, or a part of one, that the files do not give.
 const Unknown = "$"
 
@@ -27,17 +30,19 @@ func (Settings) String() string { return "(settings)" }
 // They are removed so that publicKey does not match: the address is still a dependency.
 var browserPrefix = regexp.MustCompile(`^(?:next|nuxt|expo)_public_|public_(api|backend)`)
 
-// key returns the setting's name in the normalized form that the patterns of this package match.
-func (s Setting) key() string { return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "$1") }
+// normalizedName returns the setting's name in the normalized form that the patterns of this package match.
+func (s Setting) normalizedName() string {
+	return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "$1")
+}
 
 func (s Setting) isFile() bool { return strings.Contains(strings.TrimSpace(s.Value), "\n") }
 
 // Address is a word in a setting that may be a host name, with the context in which it was found.
 type Address struct {
-	Host, Port string
-	key        string // the name of the variable, or the nearest key within the value
-	scheme     string
-	isSure     bool // its context or domain proves that it is called, whatever the key
+	Host, Port        string
+	key               string // the name of the variable, or the nearest key within the value
+	scheme            string
+	isCertainlyCalled bool // its context or domain proves that it is called, whatever the key
 }
 
 const addressEndings = `host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?point|cached?_location|` +
@@ -77,7 +82,7 @@ func isAddress(key string) bool {
 // addresses returns the candidate addresses in a setting, in lower case. It skips comments and the credentials in
 // URLs.
 func (s Setting) addresses() (all []Address) {
-	key := s.key()
+	key := s.normalizedName()
 	bare, isPath := strings.CutSuffix(key, "_file")
 	isInSecretFile := isPath && isAddress(bare) && s.Value != "" // such as DB_URL_FILE with Docker secrets
 	if isInSecretFile {
@@ -126,8 +131,8 @@ func addressesIn(line, key string) (all []Address, next string) {
 			key = word
 		default:
 			followsDirective := strings.HasSuffix(before, " ") && directive.MatchString(before)
-			a.isSure = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
-			isMarked := a.isSure || hasPort || followsDirective || addressKey.MatchString(key)
+			a.isCertainlyCalled = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
+			isMarked := a.isCertainlyCalled || hasPort || followsDirective || addressKey.MatchString(key)
 			isPlausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/")
 			isCalled := isPlausible && !ignoredKey.MatchString(key) && !a.isForBrowsers()
 			if isCalled {
@@ -159,7 +164,7 @@ func schemeOf(before string) string {
 
 // IsLocal reports whether an address leads to the caller's own machine.
 func (a Address) IsLocal() bool {
-	return listed("localhost 127.0.0.1 0.0.0.0", a.Host) || strings.HasSuffix(a.Host, ".localhost")
+	return hasWord("localhost 127.0.0.1 0.0.0.0", a.Host) || strings.HasSuffix(a.Host, ".localhost")
 }
 
 // isForBrowsers reports whether an address has a key such as PUBLIC_URL, and is not a URL that only resolves
@@ -176,27 +181,27 @@ var backendKey = wordAmong(`api|backend|gateway|graphql|service`)
 func (a Address) IsOfBackend() bool { return backendKey.MatchString(a.key) || a.store() != nil }
 
 // IsLink reports whether the key marks an address that the application displays or listens on, but does not call.
-func (a Address) IsLink() bool { return linkKey.MatchString(a.key) }
+func (a Address) IsLink() bool { return uncalledAddressKey.MatchString(a.key) }
 
-// protocol returns the store whose protocol an address speaks, or nil.
-func (a Address) protocol() *store {
+// storeByProtocol returns the store whose protocol an address speaks, or nil.
+func (a Address) storeByProtocol() *store {
 	named := storeNamed(stores, a.scheme)
-	isPortMisleading := a.isWeb() || listed(ambiguousPorts, a.Port)
+	isPortMisleading := a.isWeb() || hasWord(ambiguousPorts, a.Port)
 	if named != nil || isPortMisleading {
 		return named
 	}
 	return storeAtPort(a.Port)
 }
 
-func (a Address) isWeb() bool { return listed("http https ws wss grpc", a.scheme) }
+func (a Address) isWeb() bool { return hasWord("http https ws wss grpc", a.scheme) }
 
 // store returns the store to which an address seems to lead, or nil.
 func (a Address) store() *store {
-	named := cmp.Or(a.protocol(), storeNamed(stores, a.key), storeNamed(stores, a.Host))
+	named := cmp.Or(a.storeByProtocol(), storeNamed(stores, a.key), storeNamed(stores, a.Host))
 	if !a.isWeb() {
 		return cmp.Or(named, storeAtPort(a.Port), storeOfKey(a.key), storeNamed(genericStores, a.Host))
 	}
-	if speaksHTTP := named != nil && listed(OtherStore+" sqs etcd", named.kind); speaksHTTP {
+	if speaksHTTP := named != nil && hasWord(OtherStore+" sqs etcd", named.kind); speaksHTTP {
 		return named
 	}
 	return nil

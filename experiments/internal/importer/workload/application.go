@@ -1,5 +1,8 @@
 package workload
 
+// This file tells a team's own code from third-party programs. Product is the kind of a store or broker, and "" for a
+// service.
+
 // backingImage matches third-party servers that developers often run in Compose while their own code runs on the
 // host.
 var backingImage = imageAmong(`confluentinc/.*|debezium/.*|.*schema-registry|kafka-connect|keycloak|dexidp/dex|vault|consul|temporalio/.*|` +

@@ -9,6 +9,10 @@ import (
 	"strings"
 )
 
+// This file turns addresses into calls. Product is the kind of a store or broker, and "" for a service. Auxiliary
+// roles are load generators, jobs, admin tools and telemetry. Operated means that a Kubernetes operator manages the
+// workload. A link is an address that is displayed or listened on, but not called.
+
 // MissingCall is a possible dependency whose target is not in the files. It becomes an entry of missing-calls in
 // the scenario and a question for the user. Until it is answered, a check that would pass is undecided.
 type MissingCall struct {
@@ -99,16 +103,16 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 			if found == nil && s.isDependency(a) {
 				// Several hosts of one key are the members of one cluster.
 				if isMember := last != nil && a.key == last.key && a.scheme == "" && !s.isFile(); !isMember {
-					w.followUnknown(s, a, database)
+					w.recordUnresolved(s, a, database)
 				}
 				last = &a
 			}
 			isExplained = isExplained || found != nil || last != nil
 		}
 		if !isExplained {
-			w.followName(s)
+			w.inferFromName(s)
 		}
-		w.followBucket(s)
+		w.inferObjectStore(s)
 	}
 }
 
@@ -117,24 +121,24 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 func (w *Workload) follow(s Setting, a Address, to *Workload) {
 	mayNeedTelemetry := to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector")
 	// The Sentinels run in the target's pods, so only a Redis port or scheme suggests that they are bypassed.
-	mayBypassSentinels := to.Sentinels > 0 && a.protocol() != nil && !to.Operated
+	mayBypassSentinels := to.Sentinels > 0 && a.storeByProtocol() != nil && !to.Operated
 	switch {
 	case to == w:
 		w.knowsOwnAddress = w.knowsOwnAddress || !a.IsLocal()
 		return
 	case mayNeedTelemetry:
-		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is excluded as telemetry", to.Name)})
+		w.Miss(MissingCall{Name: s.displayName(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is excluded as telemetry", to.Name)})
 	case w.mayNeedTool(a, to) && !s.isFile():
-		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is classified as a tool", to.Name)})
+		w.Miss(MissingCall{Name: s.displayName(), Kind: "service", Why: fmt.Sprintf("it points to %q, which is classified as a tool", to.Name)})
 	case s.namesOnePod(a, to):
-		w.DoubtRedundancy(s.title(), fmt.Sprintf("%s names one pod of %q, but in the scenario the other pods can take over", s.title(), to.Name))
+		w.DoubtRedundancy(s.displayName(), fmt.Sprintf("%s names one pod of %q, but in the scenario the other pods can take over", s.displayName(), to.Name))
 	case mayBypassSentinels:
-		w.missSentinelsOf(to)
+		w.askAboutSentinelsOf(to)
 	}
 	w.Call(to)
 	to.Replication.MajorityWrites = to.Replication.MajorityWrites || strings.Contains(s.Value, "w=majority")
 	if !w.Role.IsAuxiliary() {
-		to.isAddressed, to.calledAs = true, cmp.Or(to.calledAs, a.protocol())
+		to.isAddressed, to.calledAs = true, cmp.Or(to.calledAs, a.storeByProtocol())
 	}
 }
 
@@ -149,7 +153,7 @@ func (w *Workload) mayNeedTool(a Address, to *Workload) bool {
 // namesOnePod reports whether a setting ties the caller to the first pod of a StatefulSet. It is false for
 // products such as Kafka, whose clients discover the other members.
 func (s Setting) namesOnePod(a Address, to *Workload) bool {
-	isFixed := to.Product == "" || listed("postgres mysql redis rabbitmq", to.Product)
+	isFixed := to.Product == "" || hasWord("postgres mysql redis rabbitmq", to.Product)
 	namesOnlyFirst := strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.")
 	return isFixed && namesOnlyFirst && a.Port != sentinelPort
 }

@@ -9,6 +9,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file recognizes workloads that form one replicated store. Product is the kind of a store or broker, and "" for
+// a service. Sign is the evidence for a guessed program, or "" if its image identifies it. Operated means that a
+// Kubernetes operator manages the workload. DoubtRedundancy records a question for the user about a possible single
+// point of failure.
+
 // memberWords tell the members of one cluster apart.
 const memberWords = "master primary leader arbiter " + replicaWords
 
@@ -25,8 +30,8 @@ const VotersLeast = 3
 func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	for _, members := range clusters {
-		missSentinels(all, members)
-		missOtherMembers(all, members)
+		askAboutSentinels(all, members)
+		askAboutOtherMembers(all, members)
 	}
 	headOf := map[string]string{}
 	for _, members := range clusters {
@@ -63,16 +68,16 @@ func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Worklo
 	return joined, notes
 }
 
-// missSentinels raises a question for each caller that has the address of a Redis primary but not of its
+// askAboutSentinels raises a question for each caller that has the address of a Redis primary but not of its
 // Sentinels.
-func missSentinels(all []Workload, members []*Workload) {
+func askAboutSentinels(all []Workload, members []*Workload) {
 	primary := members[0]
 	if len(members) < 2 || members[len(members)-1].Role != Sentinel {
 		return
 	}
 	for i := range all {
 		if slices.Contains(all[i].Calls, primary.Name) {
-			all[i].missSentinelsOf(primary)
+			all[i].askAboutSentinelsOf(primary)
 		}
 	}
 }
@@ -83,7 +88,7 @@ func (s Setting) mentionsSentinels() bool {
 	return strings.Contains(strings.ToLower(s.Name+s.Value), "sentinel") || strings.Contains(s.Value, sentinelPort)
 }
 
-func (w *Workload) missSentinelsOf(redis *Workload) {
+func (w *Workload) askAboutSentinelsOf(redis *Workload) {
 	// A proxy finds the primary by its own health checks.
 	if isClient := w.Product == "" && w.Role != Sentinel && w.Role != Proxy; isClient && !w.knowsSentinels {
 		w.DoubtRedundancy("sentinels", fmt.Sprintf("it has the address of %q but not of its Sentinels, so it may not follow a failover", redis.Name))
@@ -108,18 +113,18 @@ func clustersOf(all []Workload) (clusters [][]*Workload) {
 				}
 			}
 		}
-		slices.SortStableFunc(members, func(a, b *Workload) int { return a.rank() - b.rank() })
+		slices.SortStableFunc(members, func(a, b *Workload) int { return a.memberRank() - b.memberRank() })
 		clusters = append(clusters, members)
 	}
 	return clusters
 }
 
-// rank puts a primary before its replicas, and these before Sentinels and arbiters.
-func (w *Workload) rank() int {
+// memberRank puts a primary before its replicas, and these before Sentinels and arbiters.
+func (w *Workload) memberRank() int {
 	switch {
 	case w.Role == Sentinel || w.isArbiter():
 		return 2
-	case anyListed(replicaWords, wordsOf(w.Name)):
+	case hasAnyWord(replicaWords, wordsOf(w.Name)):
 		return 1
 	}
 	return 0
@@ -130,7 +135,7 @@ func (w *Workload) rank() int {
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
 	hasSameProduct := member.Product != "" && member.Product == head.Product && member.store == head.store
-	isAlike := hasSameProduct && member.IsCoordinator() == head.IsCoordinator() && !member.Replication.namesOtherSet(head.Replication)
+	isAlike := hasSameProduct && member.IsCoordinator() == head.IsCoordinator() && !member.Replication.namesOtherReplicaSet(head.Replication)
 	// An operator's resource already describes its whole cluster.
 	mayJoin := (isWatched || isAlike) && member.Namespace == head.Namespace && !member.Operated && !head.Operated
 	if !mayJoin {
@@ -141,12 +146,12 @@ func areOneStore(member, head *Workload) bool {
 	case isWatched:
 		matchesByName := len(member.Calls) == 0 && (hasSameStem || stem(member.Name) == "")
 		return knows || matchesByName
-	case member.rank() > head.rank():
+	case member.memberRank() > head.memberRank():
 		return knows || hasSameStem
 	}
 	sharesCoordinator := member.Product == "kafka" && len(member.Calls) > 0 && slices.Equal(member.Calls, head.Calls)
 	// Two unrelated databases that share an env file have each other's address, and also their own.
-	isPeer := knows && (listed("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress)
+	isPeer := knows && (hasWord("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress)
 	bothFailOver := member.store != nil && member.Failover && head.Failover
 	return hasSameStem && (isPeer || sharesCoordinator || bothFailOver)
 }
@@ -155,7 +160,7 @@ func areOneStore(member, head *Workload) bool {
 func stem(name string) string {
 	var kept []string
 	for _, word := range wordsOf(name) {
-		if word = strings.TrimRight(word, "0123456789"); word != "" && !listed(memberWords+" sentinel", word) {
+		if word = strings.TrimRight(word, "0123456789"); word != "" && !hasWord(memberWords+" sentinel", word) {
 			kept = append(kept, word)
 		}
 	}
@@ -194,7 +199,7 @@ func join(members []*Workload) Workload {
 	if whole.Role == Sentinel { // nothing else is known of its Redis, which may be in the same container
 		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
 	}
-	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isManual })
+	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isNeverPromoted })
 	sentinelsSurviveLoss := sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
 	whole.Failover = whole.Failover && !isManual || sentinelsSurviveLoss
 	whole.Pool = joinPools(members)

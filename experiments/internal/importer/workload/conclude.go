@@ -5,6 +5,12 @@ import (
 	"strings"
 )
 
+// This file revises the guesses about single workloads. Product is the kind of a store or broker, and "" for a
+// service. Sign is the evidence for a guessed program, or "" if its image identifies it. An Exposed workload gets
+// external traffic, while a Published one merely has a host port in Compose. Outside lists the stores that a workload
+// addresses but the files do not define. Miss records a missing call: a possible dependency that becomes a question
+// for the user. A hint is a missing call that only a setting such as DB_PASSWORD suggests.
+
 // Conclude refines roles, calls and missing calls with evidence that needs the whole call graph. Call it once,
 // after [Workload.Follow] has run for every workload.
 func Conclude(all []*Workload) {
@@ -196,20 +202,20 @@ const addressWords = "url urls uri host hosts hostname addr address endpoint dsn
 // Subject returns what a name is about: "orders" for orders-db, orders-service and ORDERS_URL.
 func Subject(name string) string {
 	return strings.Join(slices.DeleteFunc(wordsOf(name), func(word string) bool {
-		return listed(addressWords+" service svc api app server deployment depl", word) || storeOfKey(word) != nil
+		return hasWord(addressWords+" service svc api app server deployment depl", word) || storeOfKey(word) != nil
 	}), "-")
 }
 
 // OutsideName returns a name for the system to which a setting leads: "outside-db" for DB_HOST.
 func OutsideName(setting string) string {
-	return strings.Join(slices.DeleteFunc(wordsOf("outside "+setting), func(word string) bool { return listed(addressWords, word) }), "-")
+	return strings.Join(slices.DeleteFunc(wordsOf("outside "+setting), func(word string) bool { return hasWord(addressWords, word) }), "-")
 }
 
 // KnowsFurtherStore reports whether the job w has the address of a store that is not among all, and that no
 // workload in all calls or has a question about.
 func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
 	outside := slices.Clone(w.Outside)
-	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isHosted || m.isHint })
+	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isProviderReplicated || m.isHint })
 	for _, other := range all {
 		unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool {
 			isAsked := slices.ContainsFunc(other.MissingCalls, func(asked MissingCall) bool { return asked.store == m.store })

@@ -9,7 +9,7 @@
 // a database, cache or message broker.
 //
 // All of this is heuristic. A dependency whose target is unknown is recorded as a [MissingCall], which becomes
-// a question for the user. Functions whose names start with "miss" or "doubt" record such questions.
+// a question for the user. Functions whose names start with "Miss", "Doubt" or "askAbout" record such questions.
 //
 // # Privacy
 //

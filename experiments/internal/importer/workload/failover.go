@@ -8,6 +8,11 @@ import (
 	"strings"
 )
 
+// This file recognizes automatic failover. Product is the kind of a store or broker, and "" for a service. Outside
+// lists the stores that a workload addresses but the files do not define. DoubtRedundancy records a question for the
+// user about a possible single point of failure. A hint is a dependency that only a setting such as DB_PASSWORD
+// suggests.
+
 // failoverSigns has the signs of automatic failover, by product. They are from the manuals of MongoDB, Patroni,
 // Spilo and repmgr, and from Bitnami's scripts.
 var failoverSigns = map[string]struct {
@@ -41,12 +46,12 @@ func (c Container) Elects(product string) bool {
 	}
 	image, _ := repository(c.Image)
 	isPlain := image == signs.plainImage || strings.HasSuffix(image, "library/"+signs.plainImage)
-	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.key() + "=" + s.Value) })
+	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.normalizedName() + "=" + s.Value) })
 }
 
-// missOtherMembers raises a question for each caller that has the address of only one member of a PostgreSQL
+// askAboutOtherMembers raises a question for each caller that has the address of only one member of a PostgreSQL
 // cluster with automatic failover.
-func missOtherMembers(all []Workload, members []*Workload) {
+func askAboutOtherMembers(all []Workload, members []*Workload) {
 	failsOver := len(members) > 1 && members[0].Product == "postgres" && members[0].Failover
 	if !failsOver {
 		return
@@ -65,8 +70,8 @@ func missOtherMembers(all []Workload, members []*Workload) {
 // demoted.
 func (w *Workload) keepOnlyCoordinator() {
 	const coordinators = "etcd zookeeper"
-	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return listed(coordinators, s.Product) })
-	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return listed(coordinators, m.Kind) && !m.isHint })
+	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return hasWord(coordinators, s.Product) })
+	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return hasWord(coordinators, m.Kind) && !m.isHint })
 	w.MissingCalls, w.Outside = nil, nil
 	needsAbsentCoordinator := w.Product == "postgres" && w.Failover && (isOutside || isUnknown)
 	if needsAbsentCoordinator {
@@ -76,5 +81,5 @@ func (w *Workload) keepOnlyCoordinator() {
 
 // isArbiter reports whether a member of a replica set votes, but keeps no data.
 func (w *Workload) isArbiter() bool {
-	return w.Product == "mongodb" && (w.Replication.onlyVotes || slices.Contains(wordsOf(w.Name), "arbiter"))
+	return w.Product == "mongodb" && (w.Replication.isConfiguredArbiter || slices.Contains(wordsOf(w.Name), "arbiter"))
 }

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file models Kafka's controller quorum. Voters are the controllers or ZooKeeper servers. A workload IsAbsorbed
+// if it is counted with its brokers, and so needs no system of its own.
+
 // KafkaRoles tells where the controllers of a Kafka run.
 type KafkaRoles int
 

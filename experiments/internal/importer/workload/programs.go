@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file recognizes the program in a container. A store describes a database, cache or broker product by
+// space-separated lists of its usual images, ports, commands and so on.
+
 // Role is the part that a program plays in the handling of requests.
 type Role int
 
@@ -152,7 +155,7 @@ func Identify(c Container) Program {
 			return Program{Role: known.role, Sign: "its name or command"}
 		}
 	}
-	if slices.ContainsFunc(c.Settings, func(s Setting) bool { return consumerSetting.MatchString(s.key()) }) {
+	if slices.ContainsFunc(c.Settings, func(s Setting) bool { return consumerSetting.MatchString(s.normalizedName()) }) {
 		return Program{Role: Worker, Sign: "its consumer group"}
 	}
 	return Program{}
@@ -167,7 +170,7 @@ func (c Container) commandLine() string {
 func (c Container) store() (found *store, sign string) {
 	program, _, _ := strings.Cut(c.commandLine(), " ")
 	program = path.Base(program)
-	ofImage, ofCommand := c.storeOfImage(), findStore(stores, func(s *store) bool { return listed(s.commands, program) })
+	ofImage, ofCommand := c.storeOfImage(), findStore(stores, func(s *store) bool { return hasWord(s.commands, program) })
 	switch {
 	case proxyCommand.MatchString(program):
 		return nil, ""
@@ -187,19 +190,19 @@ func (c Container) storeOfImage() *store {
 	if strings.HasSuffix(tag, "-"+c.Name) {
 		names = append(names, c.Name)
 	}
-	return findStore(stores, func(s *store) bool { return anyListed(s.images, names) })
+	return findStore(stores, func(s *store) bool { return hasAnyWord(s.images, names) })
 }
 
 // storeOfSigns recognizes a store in a custom image, and returns the evidence for it.
 func (c Container) storeOfSigns() (*store, string) {
 	var keys []string
 	for _, v := range c.Settings {
-		keys = append(keys, v.key())
+		keys = append(keys, v.normalizedName())
 	}
 	// Clients are often named after their store, and share its variables. But they also have its address.
 	hasAddress := slices.ContainsFunc(keys, func(key string) bool { return storeOfKey(key) != nil && isAddress(key) })
 	for _, s := range stores {
-		if sign := c.signOf(s, anyListed(s.variables, keys), hasAddress); sign != "" {
+		if sign := c.signOf(s, hasAnyWord(s.variables, keys), hasAddress); sign != "" {
 			return s, sign
 		}
 	}
@@ -217,21 +220,21 @@ const ambiguousPorts = "9092 9200"
 func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 	image, _ := repository(c.Image)
 	names := wordsOf(c.Name + " " + path.Base(image))
-	hasProductName, hasDatabaseName := anyListed(s.words, names), anyListed("db database", names)
+	hasProductName, hasDatabaseName := hasAnyWord(s.words, names), hasAnyWord("db database", names)
 	isNamedAsServer := hasProductName && !hasAddress
-	isPortConclusive := !anyListed(ambiguousPorts, c.Ports) || hasVariable || isNamedAsServer
+	isPortConclusive := !hasAnyWord(ambiguousPorts, c.Ports) || hasVariable || isNamedAsServer
 	switch {
-	case listed(s.images, c.Name) && !anyListed(webPorts, c.Ports):
+	case hasWord(s.images, c.Name) && !hasAnyWord(webPorts, c.Ports):
 		return "its name"
-	case anyListed(webPorts, c.Ports):
+	case hasAnyWord(webPorts, c.Ports):
 		return ""
-	case anyListed(s.ports, c.Ports) && isPortConclusive:
+	case hasAnyWord(s.ports, c.Ports) && isPortConclusive:
 		return "its port"
-	case slices.ContainsFunc(c.Volumes, func(v string) bool { return listed(s.volumes, path.Clean(v)) }):
+	case slices.ContainsFunc(c.Volumes, func(v string) bool { return hasWord(s.volumes, path.Clean(v)) }):
 		return "its volume"
 	case len(c.Ports) > 0:
 		return ""
-	case !hasAddress && anyListed(s.probes, strings.Fields(strings.Join(c.Probe, " "))):
+	case !hasAddress && hasAnyWord(s.probes, strings.Fields(strings.Join(c.Probe, " "))):
 		return "its health check"
 	case hasVariable && (hasDatabaseName || isNamedAsServer):
 		return "its name and variables"
@@ -244,6 +247,6 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 // endsInProduct reports whether an image is named after the store s, like shop-postgres and redis-replica but
 // unlike mongo-express.
 func endsInProduct(image string, s *store) bool {
-	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return listed(memberWords+" db server custom", word) })
-	return len(words) > 0 && listed(s.images, words[len(words)-1])
+	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return hasWord(memberWords+" db server custom", word) })
+	return len(words) > 0 && hasWord(s.images, words[len(words)-1])
 }

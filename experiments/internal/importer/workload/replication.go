@@ -19,9 +19,9 @@ type Replication struct {
 	QuorumQueues   bool   // RabbitMQ's default queue type is quorum
 	HasPeers       bool   // a setting is about other members
 
-	onlyVotes bool              // configured as a MongoDB arbiter
-	isManual  bool              // a setting keeps this member from being promoted
-	set       [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
+	isConfiguredArbiter bool              // configured as a MongoDB arbiter
+	isNeverPromoted     bool              // a setting keeps this member from being promoted
+	set                 [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
 }
 
 // These match a variable, an argument or a line of a file.
@@ -59,8 +59,8 @@ func (r *Replication) Read(settings []Setting) {
 		if m := setSetting.FindStringSubmatch(text); m != nil {
 			r.set = sha256.Sum256([]byte(m[1]))
 		}
-		r.onlyVotes = r.onlyVotes || text == "mongodb_replica_set_mode=arbiter"
-		r.isManual = r.isManual || manualSetting.MatchString(text)
+		r.isConfiguredArbiter = r.isConfiguredArbiter || text == "mongodb_replica_set_mode=arbiter"
+		r.isNeverPromoted = r.isNeverPromoted || manualSetting.MatchString(text)
 		for _, m := range rolesSetting.FindAllStringSubmatch(text, -1) { // a script may choose among several
 			r.Roles = max(r.Roles, KafkaRolesOf(m[1]))
 		}
@@ -69,15 +69,15 @@ func (r *Replication) Read(settings []Setting) {
 	}
 }
 
-// namesOtherSet reports whether two stores name different replica sets, as shards do.
-func (r Replication) namesOtherSet(other Replication) bool {
+// namesOtherReplicaSet reports whether two stores name different replica sets, as shards do.
+func (r Replication) namesOtherReplicaSet(other Replication) bool {
 	var unnamed [sha256.Size]byte
 	return r.set != other.set && r.set != unnamed && other.set != unnamed
 }
 
 // KnowsPeers reports whether anything suggests that the replicas of a store are members of a cluster.
 func (w *Workload) KnowsPeers() bool {
-	return w.Replication.HasPeers || w.Failover || w.Sentinels > 0 || w.Calls != nil || w.rank() > 0
+	return w.Replication.HasPeers || w.Failover || w.Sentinels > 0 || w.Calls != nil || w.memberRank() > 0
 }
 
 // joinPools returns the node pool of a merged cluster whose members may be on different pools. It returns nil if

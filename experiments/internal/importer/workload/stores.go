@@ -27,18 +27,18 @@ type store struct {
 	probes    string // the commands of health checks
 	variables string // that configure the server
 	volumes   string
-	// isHosted marks products such as S3, which the provider replicates. An external one is not modelled as one
-	// machine.
-	isHosted bool
+	// isProviderReplicated marks products such as S3, which the provider replicates. An external one is not modelled
+	// as one machine.
+	isProviderReplicated bool
 }
 
-// listed reports whether a space-separated list contains a word.
-func listed(list, word string) bool {
+// hasWord reports whether a space-separated list contains a word.
+func hasWord(list, word string) bool {
 	return strings.Contains(list, word) && slices.Contains(strings.Fields(list), word) // the first test avoids an allocation
 }
 
-func anyListed(list string, words []string) bool {
-	return slices.ContainsFunc(words, func(word string) bool { return listed(list, word) })
+func hasAnyWord(list string, words []string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return hasWord(list, word) })
 }
 
 // The signs of stores follow the Dockerfiles and manuals of their official images and of Bitnami's.
@@ -93,8 +93,8 @@ var stores = []*store{
 	{kind: OtherStore, ports: "7687", images: "neo4j memgraph", words: "neo4j"},
 	{kind: OtherStore, ports: "5984", images: "couchdb", words: "couchdb", volumes: "/opt/couchdb/data"},
 	{kind: OtherStore, ports: "26257", images: "cockroach", words: "cockroachdb"},
-	{kind: OtherStore, images: "minio", words: "minio s3", isHosted: true},
-	{kind: OtherStore, images: "dynamodb-local", words: "dynamodb", isHosted: true},
+	{kind: OtherStore, images: "minio", words: "minio s3", isProviderReplicated: true},
+	{kind: OtherStore, images: "dynamodb-local", words: "dynamodb", isProviderReplicated: true},
 	{kind: OtherStore, images: "influxdb", words: "influxdb"},
 	{kind: OtherStore, images: "arangodb azurite chroma couchbase eventstore meilisearch milvus qdrant questdb " +
 		"rethinkdb seaweedfs solr surrealdb typesense weaviate yugabyte"},
@@ -106,10 +106,10 @@ var stores = []*store{
 
 // Generic stores, for settings such as DB_HOST that reveal a category but no product.
 var (
-	someDatabase  = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds cloudsql connectionstrings"}
-	someCache     = &store{kind: "redis", words: "cache"}
-	someBroker    = &store{kind: OtherBroker, words: "broker brokers mq celery"}
-	genericStores = []*store{someCache, someBroker, someDatabase}
+	genericDatabase = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds cloudsql connectionstrings"}
+	genericCache    = &store{kind: "redis", words: "cache"}
+	genericBroker   = &store{kind: OtherBroker, words: "broker brokers mq celery"}
+	genericStores   = []*store{genericCache, genericBroker, genericDatabase}
 )
 
 // findStore returns the first of some stores that fits, or nil.
@@ -126,22 +126,22 @@ func wordsOf(name string) []string { return plainWord.FindAllString(strings.ToLo
 
 func storeNamed(among []*store, name string) *store {
 	words := wordsOf(name)
-	return findStore(among, func(s *store) bool { return anyListed(s.words, words) })
+	return findStore(among, func(s *store) bool { return hasAnyWord(s.words, words) })
 }
 
 func storeAtPort(port string) *store {
-	return findStore(stores, func(s *store) bool { return listed(s.ports, port) })
+	return findStore(stores, func(s *store) bool { return hasWord(s.ports, port) })
 }
 
 // couldBe reports whether a setting about the store s could refer to the program p.
 func (s *store) couldBe(p Program) bool {
 	switch s {
-	case someDatabase:
-		isUnmodelledDatabase := p.store != nil && anyListed(p.store.words, otherDatabases)
-		return listed("postgres mysql mongodb cassandra", p.Product) || p.store == s || isUnmodelledDatabase
-	case someCache:
+	case genericDatabase:
+		isUnmodelledDatabase := p.store != nil && hasAnyWord(p.store.words, otherDatabases)
+		return hasWord("postgres mysql mongodb cassandra", p.Product) || p.store == s || isUnmodelledDatabase
+	case genericCache:
 		return p.Product == "redis" || p.Product == "memcached"
-	case someBroker:
+	case genericBroker:
 		return IsBroker(p.Product) || p.Product == "redis"
 	}
 	isStandIn := s.kind == OtherStore || s.kind == OtherBroker

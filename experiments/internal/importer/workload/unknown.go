@@ -8,9 +8,14 @@ import (
 	"strings"
 )
 
+// This file handles addresses that lead to no workload in the files. Miss records a missing call: a possible
+// dependency that becomes a question for the user. Unknown is the placeholder for a value that the files do not give.
+// A store describes a database, cache or broker product. A link is an address that is displayed or listened on, but
+// not called.
+
 var (
-	// linkKey matches keys of addresses that an application displays or listens on, but does not call.
-	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|agent|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
+	// uncalledAddressKey matches keys of addresses that an application displays or listens on, but does not call.
+	uncalledAddressKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|agent|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
 		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
 		`mail[_.-]address$|xmlns|schemalocation|^href$`)
 	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port|table|keyspace|bucket)(_file)?$`)
@@ -31,18 +36,18 @@ var (
 // isDependency reports whether requests may depend on an address that resolves to no workload. The cases go from
 // strong evidence to weak: the less a word looks like an address, the more its key must look like one.
 func (s Setting) isDependency(a Address) bool {
-	isWholeValue := a.key == s.key() && s.Name != ""
+	isWholeValue := a.key == s.normalizedName() && s.Name != ""
 	isDatabaseFile := strings.HasSuffix(a.Host, ".db") && a.Port == "" && a.scheme == ""
-	isNoHost := listed("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || isDatabaseFile
-	hasLocalScheme := anyListed("file unix sqlite sqlite3", wordsOf(a.scheme))
+	isNoHost := hasWord("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || isDatabaseFile
+	hasLocalScheme := hasAnyWord("file unix sqlite sqlite3", wordsOf(a.scheme))
 	switch {
 	case isNoHost, hasLocalScheme, ignoredKey.MatchString(a.Host):
 		return false
-	case a.protocol() != nil:
+	case a.storeByProtocol() != nil:
 		return true
 	case a.IsLocal():
 		return a.store() != nil
-	case a.isSure && !strings.Contains(a.Host, Unknown):
+	case a.isCertainlyCalled && !strings.Contains(a.Host, Unknown):
 		return true
 	case isWholeValue && a.IsLink():
 		return false
@@ -67,11 +72,11 @@ func (s Setting) isDependency(a Address) bool {
 }
 
 // isUsualPort reports whether a number is more likely a port than an image version, as in node:20.
-func isUsualPort(port string) bool { return len(port) >= len("1024") || listed(webPorts, port) }
+func isUsualPort(port string) bool { return len(port) >= len("1024") || hasWord(webPorts, port) }
 
-// title returns the setting's name for use in output. A key inside the value is never used, because it could be
+// displayName returns the setting's name for use in output. A key inside the value is never used, because it could be
 // part of a secret.
-func (s Setting) title() string {
+func (s Setting) displayName() string {
 	switch {
 	case !settingName.MatchString(s.Name):
 		return "arguments"
@@ -81,32 +86,32 @@ func (s Setting) title() string {
 	return strings.ToUpper(s.Name)
 }
 
-// followUnknown records a dependency that resolves to no workload: as an external store if it clearly is one, and
+// recordUnresolved records a dependency that resolves to no workload: as an external store if it clearly is one, and
 // otherwise as a missing call. database is the product that a generic key such as DB_HOST refers to, or nil.
-func (w *Workload) followUnknown(s Setting, a Address, database *store) {
+func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 	about := a.store()
 	if about == nil && !a.isWeb() {
-		about = storeOfKey(s.key())
+		about = storeOfKey(s.normalizedName())
 	}
-	if about == someDatabase {
+	if about == genericDatabase {
 		about = cmp.Or(database, about)
 	}
-	call := MissingCall{Name: s.title(), Kind: "service", store: about}
-	isExternalStore := about != nil && !about.isHosted && (dottedHost.MatchString(a.Host) || a.protocol() != nil)
+	call := MissingCall{Name: s.displayName(), Kind: "service", store: about}
+	isExternalStore := about != nil && !about.isProviderReplicated && (dottedHost.MatchString(a.Host) || a.storeByProtocol() != nil)
 	switch {
 	case a.IsLocal():
 		w.hint(s, about)
 		return
 	case strings.Contains(a.Host, Unknown):
-		call.Why = "the host in " + s.title() + " depends on a variable or secret that the files do not give"
+		call.Why = "the host in " + s.displayName() + " depends on a variable or secret that the files do not give"
 	case isExternalStore:
-		outside := OutsideStore{s.title(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
+		outside := OutsideStore{s.displayName(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
 		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
 			w.Outside = append(w.Outside, outside)
 		}
 		return
 	default:
-		call.Why = "the host in " + s.title() + " is not in the files"
+		call.Why = "the host in " + s.displayName() + " is not in the files"
 	}
 	if about != nil {
 		call.Kind = about.kind
@@ -135,20 +140,20 @@ var driverKey = regexp.MustCompile(`(?i)(db|database|sql)_(port|driver|type|engi
 // hint records that a setting suggests a store without giving its address. See dropExplainedHints.
 func (w *Workload) hint(s Setting, about *store) {
 	if w.Role != Proxy { // a proxy gets such settings only from a file that all share
-		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
+		w.Miss(MissingCall{Name: s.displayName(), Why: s.displayName() + " refers to a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
 	}
 }
 
-// followName records a missing call or a hint for a setting whose name suggests a dependency, but whose value has
+// inferFromName records a missing call or a hint for a setting whose name suggests a dependency, but whose value has
 // no address.
-func (w *Workload) followName(s Setting) {
-	key, about := s.key(), storeOfKey(s.key())
-	isAddressed := certainAddressKey.MatchString(key) && isAddress(key) && !linkKey.MatchString(key)
-	unclear := MissingCall{Name: s.title(), Kind: "service", Why: "the host in " + s.title() + " is not in the files"}
+func (w *Workload) inferFromName(s Setting) {
+	key, about := s.normalizedName(), storeOfKey(s.normalizedName())
+	isAddressed := certainAddressKey.MatchString(key) && isAddress(key) && !uncalledAddressKey.MatchString(key)
+	unclear := MissingCall{Name: s.displayName(), Kind: "service", Why: "the host in " + s.displayName() + " is not in the files"}
 	switch {
 	case s.isFile() || noAddress.MatchString(s.Value):
 	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"), providerValue.MatchString(s.Value):
-		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to something that is not in the files"})
+		w.Miss(MissingCall{Name: s.displayName(), Why: s.displayName() + " refers to something that is not in the files"})
 	case about == nil:
 		if isAddressed && placeholder.MatchString(s.Value) {
 			w.Miss(unclear)
@@ -156,17 +161,17 @@ func (w *Workload) followName(s Setting) {
 	case isAddressed && s.Value != "":
 		unclear.Kind, unclear.store = about.kind, about
 		w.Miss(unclear)
-	case isAddressed && someDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
+	case isAddressed && genericDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
 		s.Value == Unknown,
 		credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)
 	}
 }
 
-// followBucket records a hint at an object store if a setting names a bucket. Variables named after another store
+// inferObjectStore records a hint at an object store if a setting names a bucket. Variables named after another store
 // are ignored, because some databases have buckets too.
-func (w *Workload) followBucket(s Setting) {
-	isVariable := storeOfKey(s.key()) == nil && !noAddress.MatchString(s.Value) && bucketSetting.MatchString(s.Name+"="+s.Value)
+func (w *Workload) inferObjectStore(s Setting) {
+	isVariable := storeOfKey(s.normalizedName()) == nil && !noAddress.MatchString(s.Value) && bucketSetting.MatchString(s.Name+"="+s.Value)
 	isInFile := s.isFile() && bucketSetting.MatchString(s.Value)
 	if isVariable || isInFile {
 		w.hint(s, storeNamed(stores, "s3"))

@@ -68,4 +68,4 @@ type Pool struct {
 }
 
 // IsDatabase reports whether the program is a database, as opposed to a cache, search index or broker.
-func (p Program) IsDatabase() bool { return p.Product != "" && someDatabase.couldBe(p) }
+func (p Program) IsDatabase() bool { return p.Product != "" && genericDatabase.couldBe(p) }
