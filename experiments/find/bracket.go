@@ -10,6 +10,15 @@ import (
 	"nines/experiments/year"
 )
 
+// This file chooses the next step of a Climb, the search for the highest value that meets the goals. A
+// probe is one value of the searched setting, such as a request rate. A look is one batch of runs of a
+// probe. To confirm a probe is to recheck its verdict with longer runs; Climb.overturned records that
+// this has reversed a verdict. Climb.steady is nil if the scenario runs as written, instead of under a
+// constant load.
+//
+// Work is counted in simulated events: Climb.done is spent, and Options.Work is the limit. steadyFirst
+// is the number of runs in a first look.
+
 // Widths of the bracket, as the ratio of its upper end to its lower end. They are heuristics that
 // trade precision for time: the closer a value is to the limit, the more runs its verdict needs.
 const (
@@ -29,7 +38,7 @@ const (
 	idleUtilisation          = 0.02   // below this, less load cannot help
 	idleProbesMin            = 3      // probes before idleness ends the descent
 	descentProbesMax         = 10     // probes after which the descent ends in any case
-	stuckProbesMax           = 4      // undecidable probes after which the search gives up
+	undecidableProbesMax     = 4      // undecidable probes after which the search gives up
 )
 
 // How a search divides its simulation limit, Options.Work. Each value divides that limit, and is a
@@ -66,8 +75,8 @@ func (c *Climb) confirmsEarly(end *Probe) bool {
 		return true
 	}
 	best, next, _ := c.bracket()
-	nearLimit := end == best && c.narrow(best, next, ratioRough)
-	lacksWarmUp := c.steady != nil && (!end.warmUpKnown || end.outdated)
+	nearLimit := end == best && c.isNarrow(best, next, ratioRough)
+	lacksWarmUp := c.steady != nil && (!end.warmUpKnown || end.samplesOutdated)
 	expensive := c.done > c.options.Work/expensiveDivisor
 	return nearLimit && lacksWarmUp && expensive
 }
@@ -89,9 +98,9 @@ func (c *Climb) bracket() (best, next *Probe, between []*Probe) {
 	return best, nil, between
 }
 
-// narrow reports whether both ends exist, and are within the given ratio or are consecutive
+// isNarrow reports whether both ends exist, and are within the given ratio or are consecutive
 // integers.
-func (c *Climb) narrow(best, next *Probe, ratio float64) bool {
+func (c *Climb) isNarrow(best, next *Probe, ratio float64) bool {
 	if best == nil || next == nil {
 		return false
 	}
@@ -110,15 +119,15 @@ func (c *Climb) choose() *Probe {
 	switch {
 	case c.limit.Probes == nil:
 		return c.add(c.start)
-	case c.narrow(best, next, ratioWanted), c.done >= c.options.Work:
+	case c.isNarrow(best, next, ratioWanted), c.done >= c.options.Work:
 		return nil
 	}
 	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
-		undecidable := p.Err != nil || p.stuck
-		return undecidable || c.done+c.cost(p) > c.options.Work
+		undecidable := p.Err != nil || p.undecidable
+		return undecidable || c.done+c.nextLookWork(p) > c.options.Work
 	})
-	allStuck := len(between) >= stuckProbesMax && !slices.ContainsFunc(between, func(p *Probe) bool { return !p.stuck })
-	stuckAtLowValues := allStuck && between[0].Value < c.start/stepDown
+	allUndecidable := len(between) >= undecidableProbesMax && !slices.ContainsFunc(between, func(p *Probe) bool { return !p.undecidable })
+	stuckAtLowValues := allUndecidable && between[0].Value < c.start/stepDown
 	if best == nil && stuckAtLowValues {
 		return nil // the goal cannot be evaluated at any value
 	}
@@ -130,19 +139,19 @@ func (c *Climb) choose() *Probe {
 	if len(open) == 0 {
 		return nil
 	}
-	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.toDecide(a), c.toDecide(b)) })
+	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.workToDecide(a), c.workToDecide(b)) })
 }
 
-// toDecide estimates how much more work p needs for a verdict.
-func (c *Climb) toDecide(p *Probe) int64 {
+// workToDecide estimates how much more work p needs for a verdict.
+func (c *Climb) workToDecide(p *Probe) int64 {
 	const closeCallFactor = 8 // about three more doublings of the runs; heuristic
 	for i, e := range p.Estimates {
 		goalInMiddleHalf := math.Abs(c.limit.Goals[i].excess(e.Value)) < (e.High-e.Low)/4
 		if goalInMiddleHalf && p.Runs > steadyFirst {
-			return closeCallFactor * c.cost(p)
+			return closeCallFactor * c.nextLookWork(p)
 		}
 	}
-	return c.cost(p)
+	return c.nextLookWork(p)
 }
 
 // nextValue returns a new value to try, or 0 if none would help. It steps outward while an end of
@@ -150,19 +159,19 @@ func (c *Climb) toDecide(p *Probe) int64 {
 func (c *Climb) nextValue(best, next *Probe, between []*Probe) float64 {
 	all := c.limit.Probes
 	lowest, highest := all[0], all[len(all)-1]
-	idle := len(all) >= idleProbesMin && lowest.busiest() < idleUtilisation
+	idle := len(all) >= idleProbesMin && lowest.topUtilisation() < idleUtilisation
 	smallestInteger := c.integer && lowest.Value == 1
 	atBottom := idle || len(all) >= descentProbesMax || smallestInteger
-	undecidable := best == nil && lowest.stuck && lowest.Status == Undecided
+	undecidable := best == nil && lowest.undecidable && lowest.Status == Undecided
 	canRise := next == nil && highest.Err == nil
 	canFall := best == nil && lowest.Err == nil && !atBottom
 	switch {
-	case undecidable && len(all) < stuckProbesMax: // more load would not help to decide
+	case undecidable && len(all) < undecidableProbesMax: // more load would not help to decide
 		return lowest.Value / stepDown
 	case canRise && !strings.HasPrefix(c.limit.Path, "load."):
 		return stepUp * highest.Value
 	case canRise: // utilisation is roughly proportional to load
-		return highest.Value * max(loadStepMin, min(targetUtilisation/highest.busiest(), loadStepMax))
+		return highest.Value * max(loadStepMin, min(targetUtilisation/highest.topUtilisation(), loadStepMax))
 	case canFall:
 		return lowest.Value / stepDown
 	}
@@ -222,14 +231,14 @@ func (c *Climb) unconfirmed() *Probe {
 	best, next, between := c.bracket()
 	room := c.options.Work + year.WorkMin - c.done
 	allMissed := best == nil && between == nil
-	if c.narrow(best, next, ratioMax) || allMissed {
+	if c.isNarrow(best, next, ratioMax) || allMissed {
 		room += c.options.Work / overrunDivisor
 	}
 	for _, p := range []*Probe{best, next} {
 		if p == nil || c.confirmed(p) {
 			continue
 		}
-		affordable := room > 0 && (!c.needsLongerRuns(p) || c.cost(p) <= room)
+		affordable := room > 0 && (!c.needsLongerRuns(p) || c.nextLookWork(p) <= room)
 		if affordable {
 			return p
 		}

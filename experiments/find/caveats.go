@@ -8,6 +8,10 @@ import (
 	"nines/experiments/internal/verdicts/judge"
 )
 
+// This file collects the caveats of a search: reasons why its result may be wrong or incomplete. A
+// candidate is one design under test, and a look is one batch of its runs. Candidate.uncounted holds
+// the caveats on impact that no goal measures, such as lost data.
+
 // onWork are the caveats about requests that got a response although their work was not completed.
 // They describe the same problem, so a candidate reports only one of them.
 var onWork = []caveat.Code{caveat.Unfulfilled, caveat.Unfinished}

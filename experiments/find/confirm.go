@@ -14,6 +14,15 @@ import (
 	"nines/sim"
 )
 
+// This file rechecks the verdicts that a Climb, the search for the highest value that meets the goals,
+// has drawn from short runs. A probe is one value of the searched setting, such as a request rate. A
+// look is one batch of runs of a probe. The bracket is the pair of probes just below and just above
+// the limit. Climb.steady is nil if the scenario runs as written, instead of under a constant load.
+//
+// Work is counted in simulated events, and steadyFirst is the number of runs in a first look. A
+// refusal is an error that ends one probe, but not the search. A shortcut's effect is Harms if it can
+// only make results worse, and Helps if it can only improve them.
+
 // shortcut is a judge.Shortcut applied to one system: a change to the scenario that starts a run in
 // a state which would otherwise take very long to reach, such as an exhausted quota.
 type shortcut struct {
@@ -67,13 +76,13 @@ func hasQuota(s *experiments.Scenario) bool {
 // waiting for a call to this very system.
 func (p *Probe) bottleneckElsewhere(system string) bool {
 	const nearlySaturated, lightlyUsed = 0.9, 0.5 // utilisations; heuristic
-	hasBottleneck := p.busiest() > nearlySaturated && p.Busy[0].Kind != "threads"
+	hasBottleneck := p.topUtilisation() > nearlySaturated && p.Busy[0].Kind != "threads"
 	isBusy := slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > lightlyUsed })
 	return hasBottleneck && !isBusy
 }
 
-// assumed returns a caveat that lists the shortcuts of p, or nil if it has none.
-func (p *Probe) assumed() caveat.List {
+// shortcutCaveat returns a caveat that lists the shortcuts of p, or nil if it has none.
+func (p *Probe) shortcutCaveat() caveat.List {
 	var parts []string
 	for _, s := range p.shortcuts {
 		parts = append(parts, fmt.Sprintf(s.Says, s.system))
@@ -88,8 +97,8 @@ func (p *Probe) assumed() caveat.List {
 // its samples.
 func (p *Probe) invalidate() {
 	p.Status = Undecided
-	p.Overloaded, p.stuck = false, false
-	p.outdated = true
+	p.Overloaded, p.undecidable = false, false
+	p.samplesOutdated = true
 }
 
 // needsLongerRuns reports whether the warm-up of p is known, but p has not yet had full-length runs
@@ -98,18 +107,18 @@ func (c *Climb) needsLongerRuns(p *Probe) bool {
 	if !p.warmUpKnown {
 		return false
 	}
-	return p.outdated || p.Length < c.steady.fullLength(p)
+	return p.samplesOutdated || p.Length < c.steady.fullLength(p)
 }
 
-// tippingRuns is how many runs must pass once an overload collapse has been seen at any value. By
+// collapseFreeRuns is how many runs must pass once an overload collapse has been seen at any value. By
 // the rule of three, 96 runs without a collapse bound its probability at about 3%.
-const tippingRuns = 96
+const collapseFreeRuns = 96
 
 // needsMoreRuns reports whether p may have met the goals only because none of its few runs happened
 // to collapse. Healthy runs are so alike that their confidence interval does not reflect this risk.
 func (c *Climb) needsMoreRuns(p *Probe) bool {
 	mayBeLucky := c.metastable && p.Status == Met
-	smallSample := p.Runs < tippingRuns && float64(p.Runs)*p.requests < requestsMax/2
+	smallSample := p.Runs < collapseFreeRuns && float64(p.Runs)*p.requests < requestsMax/2
 	return mayBeLucky && smallSample
 }
 
@@ -139,7 +148,7 @@ func (c *Climb) confirm(p *Probe) (err error) {
 		err = c.measureWarmUp(p)
 		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p))
 		p.Status, p.Overloaded = before, overloaded // keep the verdict, in case longer runs are unaffordable
-	case p.outdated:
+	case p.samplesOutdated:
 		err = c.look(p)
 	case c.needsLongerRuns(p):
 		p.wantedLength = c.steady.fullLength(p)
@@ -165,12 +174,12 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 		pollsPerRun = 8 // most checks for a steady state per run length; heuristic
 	)
 	p.warmUpKnown = true
-	longest, measured := p.lengthFor(requestsMax), p.File.Variants[0].Window.From
-	pilot := c.steadyCandidate(p, c.steady.lead, longest)
+	longest, measured := p.lengthForRequests(requestsMax), p.File.Variants[0].Window.From
+	pilot := c.steadyCandidate(p, c.steady.loadStart, longest)
 	// The decoder rejects a run with too many steps of a load curve or occurrences of a fault.
 	for pilot.Err != nil && longest > shrink*p.Length {
-		longest = seconds(longest.Seconds() / shrink)
-		pilot = c.steadyCandidate(p, c.steady.lead, longest)
+		longest = roundedSeconds(longest.Seconds() / shrink)
+		pilot = c.steadyCandidate(p, c.steady.loadStart, longest)
 	}
 	if pilot.Err != nil {
 		return refusal{pilot.Err}
@@ -179,7 +188,7 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 	w := s.Build(sim.Options{Seed: c.options.Seed, Interrupted: c.options.Interrupted})
 	defer w.Engine.Close()
 	wait := judge.Wait{
-		Changed: sim.Time(c.steady.lead),
+		Changed: sim.Time(c.steady.loadStart),
 		Step:    p.Length / pollsPerRun,
 		Latest:  s.Window.To,
 		Events:  uint64(max(1, c.options.Work/steadyFirst)),
@@ -203,9 +212,9 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 		if waited >= longest {
 			remedy = "To see the effect, use nines run with a larger measure.to."
 		}
-		p.whyUnconfirmed = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
+		p.whyUnconfirmed = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(roundedSeconds(waited.Seconds())), pending, remedy)
 	case w.Engine.Now() > measured:
-		p.warmUp = seconds(waited.Seconds())
+		p.warmUp = roundedSeconds(waited.Seconds())
 		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p), min(ahead.Cycle, longest))
 		p.invalidate()
 	}
@@ -222,7 +231,7 @@ func (c *Climb) outlastBurst(p *Probe) {
 		return
 	}
 	affordable := p.requests * float64(c.options.Work/quotaDivisor) / float64(max(1, p.work))
-	if warmUp := p.lengthFor(min(requestsToDrain, affordable)); warmUp > max(p.warmUp, p.Length) {
+	if warmUp := p.lengthForRequests(min(requestsToDrain, affordable)); warmUp > max(p.warmUp, p.Length) {
 		p.warmUp = warmUp
 		p.wantedLength = max(p.wantedLength, warmUp/2)
 		p.invalidate()
@@ -232,6 +241,11 @@ func (c *Climb) outlastBurst(p *Probe) {
 // pendingChange returns a future change in the pilot run that could still overturn the verdict of
 // p, or the zero value if there is none. Timers count only if they have something to react to. Cold
 // caches and kinds without an Outlook are ignored here; checkRunLength detects them as drift.
+//
+// An Outlook is a system's own forecast. Its timers run until Until, and state that masks a fault, such
+// as cached values, expires by ExpiresTo. Counting: further requests can change it. Metered: it reacts
+// to the request rate. Short: some of its processes do not serve. InStep: how long the timers that the
+// first requests started, such as TTLs, stay synchronised.
 func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now sim.Time) judge.Pending {
 	const explainsBacklog = 0.95 // at this utilisation a backlog is plain overload; heuristic
 	faulty := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.IsAlways(s.Window) })
@@ -242,7 +256,7 @@ func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now
 			continue
 		}
 		o := ahead.Outlooks[i]
-		unexplainedBacklog := p.backlogIn == system.Name && p.busiest() < explainsBacklog
+		unexplainedBacklog := p.backlogIn == system.Name && p.topUtilisation() < explainsBacklog
 		underPressure := faulty || unexplainedBacklog || o.Metered || o.Short
 		timersRun := o.Until > now && o.Until != sim.Never
 		backlogMayExpire := unexplainedBacklog && o.ExpiresTo < s.Window.To
@@ -284,8 +298,8 @@ func longerDrain(s *experiments.Scenario) time.Duration {
 	return min(drainMax, max(time.Minute, growth*s.Window.Drain))
 }
 
-// overload returns the sentence that explains why p is Overloaded.
-func (p *Probe) overload() string {
+// whyOverloaded returns the sentence that explains why p is Overloaded.
+func (p *Probe) whyOverloaded() string {
 	where := p.backlogIn
 	if len(p.Busy) > 0 {
 		where = cmp.Or(where, p.Busy[0].System)

@@ -16,28 +16,28 @@ import (
 // changing. The steady-state check cannot catch this, because it excludes one-off surges and
 // faults, scripts, and workloads that end.
 func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
-	transientLoad := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
-	oneOffFault := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
+	transientLoad := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return endsEarly(l, &s) || l.Open != nil && l.Open.Surges != nil })
+	oneOffFault := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOneOff(f, &s) })
 	transient := transientLoad || oneOffFault
 	lengthMatters := transient || slices.ContainsFunc(goals, func(g Goal) bool { return g.dependsOnRun(&s) })
 	needsCheck := len(s.Loads) > 0 && lengthMatters
 	if !needsCheck || o.stopped() != nil {
 		return nil
 	}
-	judge.Follow(&s)
+	judge.Follow(&s) // track asynchronous work, to measure the backlog
 	w := s.Build(sim.Options{Seed: o.Seed, Interrupted: o.Interrupted})
 	defer w.Engine.Close()
 	if w.Engine.Run(s.Window.To) != nil { // the same run succeeded before, so this is an interruption
 		return nil
 	}
-	ahead := judge.Look(w, 0)
+	ahead := judge.Look(w, sim.Start)
 	if w.Engine.Run(s.Window.End()) != nil {
 		return nil
 	}
 	only := func(state, key string) caveat.List {
 		return caveat.List{caveat.About(caveat.Unfinished, "measure."+key, sim.FormatDuration(s.Window.Length()), state)}
 	}
-	left := judge.BacklogOf(w, 0)
+	left := judge.BacklogOf(w, sim.Start)
 	if left.Undone() > inFlightMax {
 		return only(fmt.Sprintf("%.0f%% of the work is still queued in %s", 100*left.Undone(), judge.QuotedSystem(left.System)), "drain")
 	}
@@ -45,7 +45,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 		return only("most requests still fail", "to")
 	}
 	for i, system := range s.Systems {
-		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
+		if o := ahead.Outlooks[i]; o.Counting && o.Metered { // an autoscaler or rate limit is still reacting to requests
 			return only(judge.QuotedSystem(system.Name)+" has not reached a steady state", "to")
 		}
 		isOversold := func(g Goal) bool {
@@ -63,7 +63,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 
 // soldOut tells whether the stock of some key is used up, or nothing is sold from a stock at all.
 func soldOut(system judge.Stocked) bool {
-	stock, taken := system.Sales(0)
+	stock, taken := system.Sales(sim.Start)
 	return len(taken) == 0 || slices.Max(slices.Collect(maps.Values(taken))) >= stock
 }
 

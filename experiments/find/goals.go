@@ -16,6 +16,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file reads and classifies the goals of a search. A design is one configuration under test.
+// There are two measures of availability: yield is the share of requests that succeed within the
+// deadline, and fulfilled is the share that is completed, including asynchronous work. A declined
+// request is refused for a business reason, such as "sold out".
+
 // wanted holds the goals of a search as text. They can be decoded only together with a design,
 // because they name its systems and workloads.
 type wanted struct {
@@ -59,7 +64,7 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 		}
 	}
 	builtIn := judge.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
-	differs := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
+	fulfilledMayDiffer := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
 		// Lost writes lower fulfilled only in runs that record histories. A year reports them separately.
 		faultsInRecordedRuns := len(s.Faults) > 0 && !yearly(s) && !s.Long()
 		loses := faultsInRecordedRuns && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
@@ -73,7 +78,7 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 			texts = append(texts, text)
 		case open == nil:
 			return nil, fmt.Errorf("the scenario has no open-loop workload to which an availability goal of %s could apply: name a measure in --goal", text)
-		case differs:
+		case fulfilledMayDiffer:
 			texts = append(texts, "yield"+bound, "fulfilled"+bound)
 		default:
 			texts = append(texts, "yield"+bound)
@@ -103,7 +108,8 @@ func (w *wanted) addRules(variants []*experiments.Scenario) {
 	}
 }
 
-// of returns the goals of a design that was decoded with w.written as its expectations.
+// of returns the goals of a design that was decoded with w.written as its expectations. zone is the
+// tolerance by which a design may miss a goal and still pass. Goal.own marks the scenario's invariants.
 func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
 	for i, x := range design.Variants[0].Expectations {
 		goals = append(goals, Goal{Expectation: x, zone: zone, own: i >= w.given})
@@ -122,7 +128,8 @@ func (g Goal) namesFault() bool {
 // a mean time between failures do not: they define their own time horizon.
 func (g Goal) isLongTerm() bool {
 	unit := g.Expression.Unit()
-	return !g.namesFault() && unit != experiments.Chance && unit != experiments.Between
+	isProbability, isMeanTimeBetween := unit == experiments.Chance, unit == experiments.Between
+	return !g.namesFault() && !isProbability && !isMeanTimeBetween
 }
 
 // available reports whether g is an availability goal: a lower bound on yield or fulfilled of whole
@@ -160,8 +167,8 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 		}
 		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
 			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown. This happens, for example, if nearly all requests are declined.")}
-		} else if worse(share+min(open, inFlightMax), yield) {
-			return onlyFulfilled(m.Text, share)
+		} else if fulfilledIsWorse(share+min(open, inFlightMax), yield) {
+			return lowFulfilledCaveat(m.Text, share)
 		}
 	}
 	return nil
@@ -180,13 +187,13 @@ func pooled(runs []run.Run, column int) (share, open float64) {
 	return share / all, open / all
 }
 
-// worse reports whether clearly more requests were left incomplete than failed outright.
-func worse(fulfilled, yield float64) bool {
+// fulfilledIsWorse reports whether clearly more requests were left incomplete than failed outright.
+func fulfilledIsWorse(fulfilled, yield float64) bool {
 	const margin = 1.1 // heuristic: a smaller difference is not worth a caveat
 	return 1-fulfilled > margin*(1-yield)
 }
 
-func onlyFulfilled(measure string, share float64) caveat.List {
+func lowFulfilledCaveat(measure string, share float64) caveat.List {
 	finding := fmt.Sprintf("But %s is only %s: some requests get a successful response, but their work is not completed.", measure, percent(share))
 	return caveat.List{caveat.About(caveat.Unfulfilled, measure, finding)}
 }

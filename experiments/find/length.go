@@ -11,6 +11,12 @@ import (
 	"nines/experiments/stats"
 )
 
+// This file checks whether the runs of a probe (one value of the searched setting) were long enough
+// for its verdict. Each sample is one run. requestsFirst, requestsFull and requestsMax are run sizes
+// in requests: the initial size, the size that confirms a verdict, and the largest. Backlog trends are
+// ordered: from judge.Unclear on the backlog may be growing, and from judge.PilesUp on it is. A
+// refusal is an error that ends one probe, but not the search.
+
 // Thresholds for deciding whether runs were long enough. All are heuristics.
 const (
 	saturated       = 0.99 // utilisation at which a resource has no spare capacity
@@ -29,8 +35,8 @@ const (
 func (c *Climb) checkRunLength(p *Probe, all requests) error {
 	openLoop := slices.ContainsFunc(p.File.Variants[0].Loads, func(l experiments.Load) bool { return l.Open != nil })
 	backlog := c.backlog(p)
-	latencyRises := drift(p.samples, requests.latency) > driftCertain && p.Length > 2*seconds(all.latency())
-	p.Overloaded = openLoop && p.busiest() > saturated && latencyRises
+	latencyRises := drift(p.samples, requests.latency) > driftCertain && p.Length > 2*roundedSeconds(all.latency())
+	p.Overloaded = openLoop && p.topUtilisation() > saturated && latencyRises
 	if p.Overloaded {
 		p.Status = Missed
 		return nil
@@ -38,7 +44,7 @@ func (c *Climb) checkRunLength(p *Probe, all requests) error {
 	needed := c.neededLength(p, all, openLoop)
 	// Closed-loop clients limit the requests in flight, but not the asynchronous work that they cause.
 	asyncBacklog := p.backlogIn != "" && p.requests >= requestsFirst/2
-	mayGrowForever := p.growing && (openLoop || asyncBacklog)
+	mayGrowForever := p.backlogGrows && (openLoop || asyncBacklog)
 	if p.Status != Missed && mayGrowForever {
 		if p.provesOverload(backlog) {
 			p.Status, p.Overloaded = Missed, true
@@ -56,12 +62,12 @@ func (c *Climb) neededLength(p *Probe, all requests, openLoop bool) time.Duratio
 	for _, g := range c.limit.Goals {
 		least = max(least, min(tailSamples/(1-g.Expression.Quantile()), requestsMax/2))
 	}
-	needed := p.lengthFor(least)
-	latencyDrift, failureDrift := drift(p.samples, requests.latency), drift(p.samples, requests.failing)
+	needed := p.lengthForRequests(least)
+	latencyDrift, failureDrift := drift(p.samples, requests.latency), drift(p.samples, requests.errorRate)
 	if p.Status == Missed {
 		// Falling latency is no recovery if many requests fail: in a collapse they fail ever faster.
 		const fewFailures = 0.1
-		speedsUp := latencyDrift < -driftLikely && all.failing() < fewFailures
+		speedsUp := latencyDrift < -driftLikely && all.errorRate() < fewFailures
 		recovers := failureDrift < -driftLikely || speedsUp
 		if recovers && p.requests < requestsFull {
 			needed = max(needed, 2*p.Length)
@@ -74,10 +80,10 @@ func (c *Climb) neededLength(p *Probe, all requests, openLoop bool) time.Duratio
 	if openLoop {
 		// A queue forgets its initial state in about 2/idle² arrivals. Ask for about ten times that.
 		const relaxation = 25
-		idle := 1 - p.busiest()
-		needed = max(needed, p.lengthFor(min(relaxation/(idle*idle), requestsFull)*nearly))
+		idle := 1 - p.topUtilisation()
+		needed = max(needed, p.lengthForRequests(min(relaxation/(idle*idle), requestsFull)*nearly))
 	}
-	return max(needed, seconds(latenciesPerRun*all.latency()))
+	return max(needed, roundedSeconds(latenciesPerRun*all.latency()))
 }
 
 // provesOverload reports whether a growing backlog shows overload, and not just a queue that is
@@ -86,21 +92,21 @@ func (p *Probe) provesOverload(backlog *judge.Backlog) bool {
 	// If nearly all work is unfinished, jobs may simply take longer than the run. Both are heuristics.
 	const undoneMin, undoneMax = 0.1, 0.9
 	fallsBehind := backlog.Undone() > undoneMin && backlog.Undone() < undoneMax
-	obvious := p.backlogIn != "" && (p.busiest() > saturated || fallsBehind)
+	obvious := p.backlogIn != "" && (p.topUtilisation() > saturated || fallsBehind)
 	conclusive := p.requests >= nearly*requestsFull || obvious
 	return backlog.Trend() >= judge.PilesUp && conclusive
 }
 
 // requireLength withdraws the verdict of p if its runs are shorter than needed, and asks for longer
-// ones. If the runs cannot be doubled any more, a miss stands and any other probe is stuck.
+// ones. If the runs cannot be doubled any more, a miss stands and any other probe is undecidable.
 func (p *Probe) requireLength(needed time.Duration, all requests) error {
 	if needed <= p.Length {
 		return nil
 	}
-	const requestsForRate = 10 // with fewer, lengthFor is unreliable; heuristic
-	longest := p.lengthFor(requestsMax)
-	latencyTooLong := p.requests >= requestsForRate && seconds(latenciesPerRun*all.latency()) > longest
-	canDouble := longest >= 2*p.Length && p.Length < seconds(secondsMax)/growthMax
+	const requestsForRate = 10 // with fewer, lengthForRequests is unreliable; heuristic
+	longest := p.lengthForRequests(requestsMax)
+	latencyTooLong := p.requests >= requestsForRate && roundedSeconds(latenciesPerRun*all.latency()) > longest
+	canDouble := longest >= 2*p.Length && p.Length < roundedSeconds(secondsMax)/growthMax
 	switch {
 	case latencyTooLong && p.Status != Missed:
 		return refusal{errors.New("a run would need more than 400,000 requests")}
@@ -109,12 +115,12 @@ func (p *Probe) requireLength(needed time.Duration, all requests) error {
 		p.Status = Undecided
 		p.wantedLength = min(max(2*p.Length, withMargin), growthMax*p.Length, longest)
 	case p.Status != Missed:
-		p.Status, p.stuck = Undecided, true
+		p.Status, p.undecidable = Undecided, true
 	}
 	return nil
 }
 
-// backlog merges the backlogs of all runs of p, and sets p.growing and p.backlogIn from their
+// backlog merges the backlogs of all runs of p, and sets p.backlogGrows and p.backlogIn from their
 // trend.
 func (c *Climb) backlog(p *Probe) *judge.Backlog {
 	window := p.File.Variants[0].Window
@@ -123,9 +129,9 @@ func (c *Climb) backlog(p *Probe) *judge.Backlog {
 		all.Merge(s.backlog)
 	}
 	ignored := c.ignoreAsync && all.System != ""
-	p.growing = all.Trend() >= judge.Unclear && !ignored
+	p.backlogGrows = all.Trend() >= judge.Unclear && !ignored
 	p.backlogIn = ""
-	if p.growing {
+	if p.backlogGrows {
 		p.backlogIn = all.System
 	}
 	return all

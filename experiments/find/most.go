@@ -18,6 +18,11 @@ import (
 	"nines/experiments/year"
 )
 
+// This file implements nines find --most. A path names a setting of the scenario, such as
+// load.users.open, and a probe is one value tried for it. A risk is a fault with a failure rate. A
+// refusal is an error that ends one probe, but not the search. A probe's uncounted caveats are about
+// impact that no goal measures, such as lost data.
+
 // Limit is the highest value of a path that meets some goals, such as the rate of a load.
 type Limit struct {
 	Variant, Path string
@@ -76,7 +81,7 @@ type Climb struct {
 	steady  *steady          // nil if the scenario is run as written
 	done    int64            // simulated events so far, counted against options.Work
 
-	risks       []string // the faults that are too rare to occur in ordinary runs
+	rareFaults  []string // the faults that are too rare to occur in ordinary runs
 	overYears   bool     // a value must also meet the goals over a year with those faults
 	overturned  bool     // confirm has reversed a verdict, so each new end is confirmed at once
 	metastable  bool     // at some value, some runs collapsed and others did not
@@ -114,7 +119,7 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 		}
 		c.limit.Goals = append(c.limit.Goals, x)
 		if x.isLongTerm() {
-			c.risks = rareRisks(variant)
+			c.rareFaults = rareRisks(variant)
 		}
 	}
 	c.integer = c.rejectsFractions()
@@ -124,9 +129,9 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	onlyMeanTimes := c.steady != nil && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
 		return !g.Expression.Unit().Time() || g.Expression.Args["percentile"] != ""
 	})
-	c.overYears = c.risks != nil && !o.WithoutRisks && !onlyMeanTimes
+	c.overYears = c.rareFaults != nil && !o.WithoutRisks && !onlyMeanTimes
 	if !c.overYears {
-		c.limit.LeftOut = append(c.limit.LeftOut, c.risks...)
+		c.limit.LeftOut = append(c.limit.LeftOut, c.rareFaults...)
 	}
 	return c, nil
 }
@@ -147,6 +152,7 @@ func (c *Climb) rejectsFractions() bool {
 // path. A value of 0 becomes 1, because the search moves by multiplying.
 func (c *Climb) readStart() error {
 	n, path := c.variant.Resolved, c.limit.Path
+	// meant is the path without synonyms. isMean: it names the mean of a distribution, as mttr does.
 	meant, isMean := c.options.meant(n, path)
 	steps := strings.Split(meant, ".")
 	if isMean && slices.Contains(rareRisks(c.variant), steps[1]) {
@@ -268,7 +274,7 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 	}
 	if p != nil {
 		if l.Why = p.Why(); p.Overloaded && p.backlogIn != "" {
-			l.Why = p.overload()
+			l.Why = p.whyOverloaded()
 		}
 		if l.Why != "" {
 			l.Why = "At " + p.Settings[0].Text + ": " + l.Why
@@ -279,7 +285,7 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 		l.Best.uncounted = joinCaveats(l.Best.uncounted, unfinished(*l.Best.File.Variants[0], l.Goals, c.options))
 	}
 	if p = cmp.Or(l.Best, l.Next); p != nil {
-		l.remark(p.assumed()...)
+		l.remark(p.shortcutCaveat()...)
 	}
 }
 
@@ -290,13 +296,13 @@ func (c *Climb) result() *Limit {
 	l.Best, l.Next, l.Status = best, next, Undecided
 	switch {
 	case next == nil || next.Err != nil: // no value is known to miss the goals
-	case c.narrow(best, next, ratioMax):
+	case c.isNarrow(best, next, ratioMax):
 		l.Status = Met
 	case best == nil && !slices.ContainsFunc(between, func(p *Probe) bool { return p.Err == nil }):
 		l.Status = Missed
 	}
 	c.explain(&l, between)
-	if l.Status == Met && judge.NoAllClear(c.variant) != "" {
+	if l.Status == Met && judge.NoAllClear(c.variant) != "" { // an imported scenario that may lack calls cannot pass
 		l.Status = Undecided
 	}
 	for _, p := range l.Probes {

@@ -12,26 +12,32 @@ import (
 	"nines/sim"
 )
 
+// This file decides how a Climb, the search for the highest value that meets the goals, runs its
+// scenario. A probe is one value of the searched setting. Its shortcuts are settings that start a run
+// in its long-term state, such as an exhausted quota. A fault recurs if it has Every (a period) or
+// Life (a time to failure); Follows names the fault that triggers it. The drain is the time after the
+// measured window in which asynchronous work may finish.
+
 // steady describes how to turn a scenario into one with constant load and no one-off faults. Such a
 // scenario can be run for any length of time.
 type steady struct {
-	changes   []document.Entry // edits to the scenario
-	lead      time.Duration    // idle time before the workloads start, in which leaders are elected cheaply
-	own       time.Duration    // the run length that the scenario asks for
-	recurring bool             // some faults recur, and a short run could miss them
-	disabled  []string         // faults that never occur, but stay declared because an operator may name them
-	atPeak    bool             // load curves are held at their peak rate instead of their mean
+	changes        []document.Entry // edits to the scenario
+	loadStart      time.Duration    // idle time before the workloads start, in which leaders are elected cheaply
+	scenarioLength time.Duration    // the run length that the scenario asks for
+	recurring      bool             // some faults recur, and a short run could miss them
+	disabled       []string         // faults that never occur, but stay declared because an operator may name them
+	atPeak         bool             // load curves are held at their peak rate instead of their mean
 }
 
 // fullLength returns the run length that confirms a verdict: the scenario's own, capped by a number
 // of requests. If that is at most a quarter longer than the current runs, it is not worth repeating
 // them, and their length is returned.
 func (s *steady) fullLength(p *Probe) time.Duration {
-	most := p.lengthFor(requestsFull)
+	most := p.lengthForRequests(requestsFull)
 	if s.recurring {
-		most = p.lengthFor(requestsMax)
+		most = p.lengthForRequests(requestsMax)
 	}
-	if length := min(s.own, most); length > p.Length+p.Length/4 {
+	if length := min(s.scenarioLength, most); length > p.Length+p.Length/4 {
 		return length
 	}
 	return p.Length
@@ -57,13 +63,14 @@ func (c *Climb) plan() {
 // dependsOnRun reports whether a user's goal would change its meaning in runs of another length or
 // without the one-off faults. A count would; a latency or a share of the requests would not.
 func (g Goal) dependsOnRun(v *experiments.Scenario) bool {
-	if g.own {
+	if g.own { // an invariant of the scenario, which the user did not name as a goal
 		return false
 	}
 	e := g.Expression
 	isDistribution := e.Measure.Values != nil
-	isRatio := e.Unit().Ratio() && !e.Measure.Whole
-	isFaultFreeCheck := e.Unit() == experiments.Judgement && len(v.Faults) == 0
+	isRatio := e.Unit().Ratio() && !e.Measure.Whole // Whole: defined only for an entire run
+	isPassFail := e.Unit() == experiments.Judgement
+	isFaultFreeCheck := isPassFail && len(v.Faults) == 0
 	anyLength := isDistribution || isRatio || isFaultFreeCheck
 	return !anyLength || g.namesFault()
 }
@@ -77,13 +84,13 @@ func (c *Climb) searchesOneOffFault() bool {
 	})
 	return slices.ContainsFunc(v.Faults, func(f experiments.Fault) bool {
 		searched := ofProduct || strings.HasPrefix(path, "faults."+f.Name+".")
-		oneOff := isOnce(f, v) && f.Follows == ""
+		oneOff := isOneOff(f, v) && f.Follows == ""
 		return searched && oneOff
 	})
 }
 
-// isOnce reports whether f is a one-off fault: it neither recurs nor lasts for the whole run.
-func isOnce(f experiments.Fault, s *experiments.Scenario) bool {
+// isOneOff reports whether f is a one-off fault: it neither recurs nor lasts for the whole run.
+func isOneOff(f experiments.Fault, s *experiments.Scenario) bool {
 	return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window)
 }
 
@@ -94,9 +101,9 @@ func (c *Climb) planSteady() {
 	v := c.variant
 	remove := func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
 	s := &steady{
-		changes: []document.Entry{remove("measure")},
-		lead:    electionTime,
-		own:     max(v.Window.Length(), warmUpDivisor*time.Duration(v.Window.From)),
+		changes:        []document.Entry{remove("measure")},
+		loadStart:      electionTime,
+		scenarioLength: max(v.Window.Length(), warmUpDivisor*time.Duration(v.Window.From)),
 	}
 	var once []document.Entry
 	for _, f := range v.Faults {
@@ -105,9 +112,9 @@ func (c *Climb) planSteady() {
 			first = v.Fault(f.Follows)
 		}
 		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; {
-		case slices.Contains(c.risks, first.Name): // left to overYear
+		case slices.Contains(c.rareFaults, first.Name): // left to overYear
 		case recurs || first.IsAlways(v.Window):
-			s.lead = max(s.lead, time.Duration(first.At))
+			s.loadStart = max(s.loadStart, time.Duration(first.At))
 			s.recurring = s.recurring || recurs
 		default:
 			once = append(once, remove("faults."+f.Name))
@@ -118,10 +125,10 @@ func (c *Climb) planSteady() {
 	without := design{v.Name, slices.Concat(once, []document.Entry{remove("measure.report")})}
 	removable := once == nil || c.options.candidate(c.file, without, c.goals).Err == nil
 	if removable {
-		s.disabled = c.risks
+		s.disabled = c.rareFaults
 		s.changes = append(s.changes, once...)
 	} else {
-		s.disabled = slices.Concat(c.risks, c.limit.LeftOut)
+		s.disabled = slices.Concat(c.rareFaults, c.limit.LeftOut)
 	}
 	// A start of 0s decodes in a run of any length. steadyCandidate then moves it past the end.
 	for _, name := range s.disabled {
@@ -137,7 +144,7 @@ func (c *Climb) planSteady() {
 		if v.Resolved.Get("load").Get(l.Name).Get("to") != nil {
 			s.changes = append(s.changes, remove("load."+l.Name+".to"))
 		}
-		s.changes = append(s.changes, document.NewEntry("load."+l.Name+".from", document.NewText(sim.FormatDuration(s.lead))))
+		s.changes = append(s.changes, document.NewEntry("load."+l.Name+".from", document.NewText(sim.FormatDuration(s.loadStart))))
 	}
 	c.steady = s
 }
@@ -150,7 +157,8 @@ func (c *Climb) steadyCandidate(p *Probe, from, length time.Duration) *Candidate
 	}
 	changes := append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length))
 	drain := p.drain
-	if judge.Defers(c.variant) && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
+	hasAsyncWork := judge.Defers(c.variant)
+	if hasAsyncWork && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
 		drain = max(drain, c.variant.Window.Drain) // a measure such as stuck relies on the scenario's drain time
 	}
 	if drain > 0 {

@@ -15,6 +15,11 @@ import (
 	"nines/sim"
 )
 
+// This file estimates and compares costs that must be measured by simulation. A candidate is one
+// design under test, and a look is one batch of its runs. Work is counted in simulated events, of
+// which runWork is the fixed overhead of a run. A refusal is an error that ends one candidate, but not
+// the search. A year.Shortfall is an error that says how large the simulation limit would have to be.
+
 // Price is the estimate of a cost whose formula contains measures, such as utilisation(web).
 type Price struct {
 	stats.Interval          // at 95%; N counts runs, and is 0 while the cost is unknown
@@ -144,6 +149,8 @@ func (m *byMeasures) parts(r *run.Result) []float64 {
 	for j, x := range all {
 		i, factor := m.column(j)
 		metric, unit := r.Variants[0].Metrics[i], m.measures[j].Unit()
+		// Computed: the value does not come from sampling. Repeats: equal runs imply an exact value, which
+		// is not so for the frequency or duration of an event.
 		fromEveryRun := !metric.Computed && unit.Repeats() && metric.Runs >= m.runs
 		if !fromEveryRun || m.file.Variants[0].Window.FindWarmup {
 			return nil

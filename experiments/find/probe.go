@@ -13,6 +13,15 @@ import (
 	"nines/sim/dist"
 )
 
+// This file runs and evaluates one value of a Climb, the search for the highest value that meets the
+// goals. A look is one batch of runs; the first has steadyFirst runs. Work is counted in simulated
+// events. A refusal is an error that ends one probe, but not the search. Climb.steady is nil if the
+// scenario runs as written, instead of under a constant load.
+//
+// A shortcut is a setting that starts a run in its long-term state. It Harms (an exhausted quota),
+// Helps (a fully scaled-up service) or Reveals (an endless stock, without which requests would stop
+// reaching the systems behind it).
+
 // Probe is one value that a Climb has tried.
 type Probe struct {
 	*Candidate
@@ -24,18 +33,18 @@ type Probe struct {
 	Length     time.Duration // of the measured window of each run
 
 	// The runs so far, which all have the same settings.
-	samples   []sample
-	requests  float64 // mean number per run
-	work      int64   // simulated events
-	stuck     bool    // more runs cannot produce a verdict
-	growing   bool    // the backlog may be growing
-	backlogIn string  // the system that holds that backlog; empty if it is requests awaiting a response
+	samples      []sample
+	requests     float64 // mean number per run
+	work         int64   // simulated events
+	undecidable  bool    // more runs cannot produce a verdict
+	backlogGrows bool    // the backlog may be growing
+	backlogIn    string  // the system that holds that backlog; empty if it is requests awaiting a response
 
 	// The settings of the next runs.
-	wantedLength  time.Duration // their minimum length
-	shortcuts     []shortcut
-	warmUp, drain time.Duration // minimum times before and after the measured window
-	outdated      bool          // the samples predate these settings, and must be replaced
+	wantedLength    time.Duration // their minimum length
+	shortcuts       []shortcut
+	warmUp, drain   time.Duration // minimum times before and after the measured window
+	samplesOutdated bool          // the samples predate these settings, and must be replaced
 
 	// If the scenario is run as written, a constant load is checked separately; see lookAsWritten.
 	steadyCheck   *bySteadyLoad // nil if there is no such check
@@ -56,25 +65,25 @@ func (p *Probe) hasUnfinishedWork() bool {
 	return slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
 }
 
-// busiest returns the highest utilisation of any resource.
-func (p *Probe) busiest() float64 {
+// topUtilisation returns the highest utilisation of any resource.
+func (p *Probe) topUtilisation() float64 {
 	if len(p.Busy) == 0 {
 		return 0
 	}
 	return p.Busy[0].Utilisation
 }
 
-// lengthFor returns the run length that gives the number of requests, at the rate observed so far.
-func (p *Probe) lengthFor(requests float64) time.Duration {
-	return seconds(p.Length.Seconds() * requests / max(1, p.requests))
+// lengthForRequests returns the run length that gives the number of requests, at the rate observed so far.
+func (p *Probe) lengthForRequests(requests float64) time.Duration {
+	return roundedSeconds(p.Length.Seconds() * requests / max(1, p.requests))
 }
 
 // secondsMax caps a run at about three years, so that small multiples of a length cannot overflow.
 const secondsMax = 1e8
 
-// seconds converts s to a duration, rounded up to three significant digits so that a saved scenario
+// roundedSeconds converts s to a duration, rounded up to three significant digits so that a saved scenario
 // is easy to read.
-func seconds(s float64) time.Duration {
+func roundedSeconds(s float64) time.Duration {
 	d, unit := time.Duration(dist.Saturate(min(s, secondsMax)*1e9)), time.Microsecond
 	for d > 1000*unit {
 		unit *= 10
@@ -99,12 +108,12 @@ const probeConfidence = 0.995
 
 // lengthen switches p to runs of the given length, and discards its samples.
 func (c *Climb) lengthen(p *Probe, length time.Duration) error {
-	longer := c.steadyCandidate(p, c.steady.lead+max(p.warmUp, length/warmUpDivisor), length)
+	longer := c.steadyCandidate(p, c.steady.loadStart+max(p.warmUp, length/warmUpDivisor), length)
 	if longer.Err != nil {
 		return refusal{longer.Err}
 	}
 	p.File, p.Err = longer.File, nil
-	p.samples, p.work, p.outdated = nil, 0, false
+	p.samples, p.work, p.samplesOutdated = nil, 0, false
 	return nil
 }
 
@@ -112,7 +121,7 @@ func (c *Climb) lengthen(p *Probe, length time.Duration) error {
 // p; see firstLength.
 func (c *Climb) nextLength(p *Probe) time.Duration {
 	const growth = 4 // per look, up to the full length; heuristic
-	if p.outdated {
+	if p.samplesOutdated {
 		return max(p.wantedLength, p.Length)
 	} else if p.samples != nil {
 		return max(p.wantedLength, min(growth*p.Length, c.steady.fullLength(p)))
@@ -133,28 +142,28 @@ func (c *Climb) firstLength(p *Probe) time.Duration {
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
-		if l.Open != nil && !ends(*c.variant.Load(l.Name), c.variant) {
+		if l.Open != nil && !endsEarly(*c.variant.Load(l.Name), c.variant) {
 			rate += l.Open.PerSecond
 		}
 	}
 	if rate == 0 {
 		return closedLoopLength
 	} else if c.steady.recurring {
-		return seconds(max(requestsFirst/rate, min(c.steady.own.Seconds(), requestsFull/rate)))
+		return roundedSeconds(max(requestsFirst/rate, min(c.steady.scenarioLength.Seconds(), requestsFull/rate)))
 	}
-	return seconds(requestsFirst / rate)
+	return roundedSeconds(requestsFirst / rate)
 }
 
-// cost estimates how many events the next look at p will simulate.
-func (c *Climb) cost(p *Probe) int64 {
+// nextLookWork estimates how many events the next look at p will simulate.
+func (c *Climb) nextLookWork(p *Probe) int64 {
 	if c.steady == nil || p.samples == nil {
 		return p.work
 	}
 	length := c.nextLength(p)
-	if length <= p.Length && !p.outdated {
+	if length <= p.Length && !p.samplesOutdated {
 		return p.work
 	}
-	before := time.Duration(p.File.Variants[0].Window.To) - c.steady.lead
+	before := time.Duration(p.File.Variants[0].Window.To) - c.steady.loadStart
 	return dist.Saturate(float64(p.work/p.Runs*steadyFirst) * float64(max(p.warmUp, length/warmUpDivisor)+length) / float64(before))
 }
 
@@ -162,7 +171,7 @@ func (c *Climb) cost(p *Probe) int64 {
 // ones or doubles their number. It repeats if the result invalidates p.
 func (c *Climb) look(p *Probe) error {
 	if c.steady != nil {
-		if length := c.nextLength(p); length > p.Length || p.outdated {
+		if length := c.nextLength(p); length > p.Length || p.samplesOutdated {
 			if err := c.lengthen(p, length); err != nil {
 				return err
 			}
@@ -172,7 +181,7 @@ func (c *Climb) look(p *Probe) error {
 	}
 	s, had := p.File.Variants[0], len(p.samples)
 	s.Series, s.Window.Steady = nil, false // the intervals are over runs, never over batches
-	judge.Follow(s)
+	judge.Follow(s)                        // track asynchronous work, to measure the backlog
 	more := make([]sample, max(steadyFirst, had))
 	err := parallel.Each(len(more), c.options.Workers, func(i int) (err error) {
 		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine polls this
@@ -195,7 +204,7 @@ func (c *Climb) look(p *Probe) error {
 		c.options.Progress(c.done, c.options.Work)
 	}
 	p.Runs, p.Length, p.Busy = int64(len(p.samples)), s.Window.Length(), busiestOf(p.samples)
-	if err := c.judge(p); err != nil || !p.outdated {
+	if err := c.judge(p); err != nil || !p.samplesOutdated {
 		return err
 	}
 	return c.look(p)
@@ -211,12 +220,12 @@ func (c *Climb) judge(p *Probe) error {
 		all = all.plus(one.all)
 	}
 	p.requests = all.offered / float64(p.Runs)
-	p.Yield = 1 - all.failing()
+	p.Yield = 1 - all.errorRate()
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
 	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...)
 	collapse := r.Variants[0].Collapse
-	metastable := collapse != nil && collapse.Tipping
+	metastable := collapse != nil && collapse.Tipping // some runs collapsed, and others did not
 	p.setCollapse(collapse, p.Settings[0].Text)
 	c.metastable = c.metastable || metastable
 
@@ -246,18 +255,19 @@ func (c *Climb) judge(p *Probe) error {
 	return err
 }
 
-// estimateGoals sets p.Estimates, one per goal, and p.stuck. It returns the error of the first goal
+// estimateGoals sets p.Estimates, one per goal, and p.undecidable. It returns the error of the first goal
 // whose measure has no value in r.
 func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking error) {
 	p.Estimates = nil
-	p.stuck = p.Runs >= steadyFirst<<looksMax
+	p.undecidable = p.Runs >= steadyFirst<<looksMax
 	for _, g := range c.limit.Goals {
 		t := &byRuns{file: p.File, drains: c.steady != nil || p.steadyCheck != nil}
 		// A few identical runs prove little, unless the bound comes from the number of requests.
 		boundByRequests := c.steady != nil && g.Expression.Unit() == experiments.Share
+		// g.own marks an invariant of the scenario that the user did not name as a goal.
 		early := !g.own && p.Runs < 2*steadyFirst && !boundByRequests
 		e, err := t.estimate(g, r, o, early, probeConfidence)
-		if c.steady != nil && e.Unseen > 0 { // a caveat on the number of runs would mislead
+		if c.steady != nil && e.Unseen > 0 { // the bound allows for unobserved failures; a caveat on the number of runs would mislead
 			e.forgetRemarks()
 		}
 		if err == nil && refutes(g, t.values) {
@@ -266,7 +276,7 @@ func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking e
 		p.Estimates = append(p.Estimates, e)
 		lacking = cmp.Or(lacking, err)
 		if cannotImprove := e.Computed || e.final; cannotImprove && e.status(g) == Undecided {
-			p.stuck = true
+			p.undecidable = true
 		}
 	}
 	return lacking
@@ -286,7 +296,7 @@ func (c *Climb) reviseSettings(p *Probe) {
 		}
 	case Undecided:
 		s := p.File.Variants[0]
-		lacksOnlyDrain := !p.growing && p.hasUnfinishedWork() && p.wantedLength <= p.Length
+		lacksOnlyDrain := !p.backlogGrows && p.hasUnfinishedWork() && p.wantedLength <= p.Length
 		canDrainLonger := s.Window.Drain < drainMax && c.done+p.work < c.options.Work
 		if lacksOnlyDrain && canDrainLonger {
 			p.drain = longerDrain(s)
@@ -309,7 +319,8 @@ func refutes(g Goal, runs []experiments.Quantity) bool {
 	}
 	product := 1.0
 	for _, q := range runs {
-		product *= (1 + float64(q.Den-q.Num-q.Open)/float64(max(1, q.Den))/(1-g.Value)) / 2
+		failed := q.Den - q.Num - q.Open // all requests, minus the successful and the unfinished ones
+		product *= (1 + float64(failed)/float64(max(1, q.Den))/(1-g.Value)) / 2
 	}
 	return product > 2/(1-probeConfidence)
 }

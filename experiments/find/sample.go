@@ -16,6 +16,11 @@ import (
 	"nines/sim"
 )
 
+// This file measures one run of a probe, which is one value of the searched setting. A World is a
+// simulation in progress, and an Observation is what it has recorded. A run has a warm-up, a measured
+// window, and a drain in which requests may finish. Its Courses show how the workloads fared over
+// time, to detect an overload collapse.
+
 // Resource is a limited resource of a system, for which requests may have to queue.
 type Resource struct {
 	System      string  `json:"system"`
@@ -31,8 +36,8 @@ type requests struct{ offered, failed, seconds float64 }
 func (r requests) plus(o requests) requests {
 	return requests{r.offered + o.offered, r.failed + o.failed, r.seconds + o.seconds}
 }
-func (r requests) latency() float64 { return r.seconds / max(1, r.offered) }
-func (r requests) failing() float64 { return r.failed / max(1, r.offered) }
+func (r requests) latency() float64   { return r.seconds / max(1, r.offered) }
+func (r requests) errorRate() float64 { return r.failed / max(1, r.offered) }
 
 // sample is one run of a probe, with the data needed to detect drift and to find the bottleneck.
 type sample struct {
@@ -63,7 +68,8 @@ func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) 
 		return one, err
 	}
 	seen := w.Observe()
-	one.Run = run.Run{Caveats: product.Met(seen), Replication: int64(o.Replication), Digest: seen.Digest, Events: seen.Events, Courses: run.Courses(seen)}
+	productDifferences := product.Met(seen) // known differences from real products that affected this run
+	one.Run = run.Run{Caveats: productDifferences, Replication: int64(o.Replication), Digest: seen.Digest, Events: seen.Events, Courses: run.Courses(seen)}
 	for _, m := range s.Measures {
 		one.Quantities = append(one.Quantities, s.Evaluate(m, seen))
 	}

@@ -14,21 +14,31 @@ import (
 	"nines/workloads"
 )
 
-// ends reports whether a workload is a script or stops before the run does. It then has no steady
+// This file checks whether a design can sustain its load indefinitely. A probe holds the runs at one
+// load, and a look adds a batch of runs. A shortcut is a setting that starts a run in its long-term
+// state; one that Harms, such as an exhausted quota, can only make results worse. A finding is the
+// verdict of the check, and is final if more work (simulated events) cannot change it. The simulation
+// limit is divided among the designs, into at most `few` shares.
+//
+// Goal.own marks an invariant of the scenario that the user did not name as a goal. Goal.never reports
+// whether a single run can refute a goal, and Goal.excess by how much a value misses it. Judgement is
+// the unit of a pass/fail check.
+
+// endsEarly reports whether a workload is a script or stops before the run does. It then has no steady
 // state.
-func ends(l experiments.Load, v *experiments.Scenario) bool {
+func endsEarly(l experiments.Load, v *experiments.Scenario) bool {
 	return l.Script != nil || l.To < v.Window.To
 }
 
 // finite reports whether all workloads end.
 func finite(v *experiments.Scenario) bool {
-	return !slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return !ends(l, v) })
+	return !slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return !endsEarly(l, v) })
 }
 
 // variesOverTime reports whether the load of some workload is not constant during a run.
 func variesOverTime(v *experiments.Scenario) bool {
 	return slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
-		partOfRun := ends(l, v) || l.From > 0
+		partOfRun := endsEarly(l, v) || l.From > 0
 		rateVaries := l.Open != nil && (l.Open.Surges != nil || l.Open.Curve != nil)
 		return partOfRun || rateVaries
 	})
@@ -40,7 +50,7 @@ func variesOverTime(v *experiments.Scenario) bool {
 func flattenLoads(s, original *experiments.Scenario, atPeak bool) {
 	for i := range s.Loads {
 		l := &s.Loads[i]
-		if ends(*original.Load(l.Name), original) {
+		if endsEarly(*original.Load(l.Name), original) {
 			l.To = l.From + 1
 		}
 		if l.Open != nil {
@@ -60,7 +70,7 @@ func peak(c *workloads.Curve) float64 {
 // or 0.
 func unseenPeriod(v *experiments.Scenario) (period time.Duration) {
 	for _, l := range v.Loads {
-		followsCurve := l.Open != nil && l.Open.Curve != nil && !ends(l, v)
+		followsCurve := l.Open != nil && l.Open.Curve != nil && !endsEarly(l, v)
 		if followsCurve && l.Open.Curve.Period > v.Window.Length() {
 			period = max(period, l.Open.Curve.Period)
 		}
@@ -105,7 +115,7 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 	hasAsyncWork := judge.Defers(v)
 	for i, g := range goals {
 		goesOn := g.Expression.Args["load"] == "" || slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
-			return !ends(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
+			return !endsEarly(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
 		})
 		// A count of 0 means the same in runs of any length. Load alone can lose only queued work.
 		zeroCount := g.isLongTerm() && g.never() && g.Expression.Unit() == experiments.Count
@@ -117,7 +127,7 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 			c.limit.Goals = append(c.limit.Goals, g)
 		}
 	}
-	canOverload := func(l experiments.Load) bool { return !ends(l, v) && (l.Open != nil || hasAsyncWork) }
+	canOverload := func(l experiments.Load) bool { return !endsEarly(l, v) && (l.Open != nil || hasAsyncWork) }
 	nothingToCheck := c.limit.Goals == nil && !hasAsyncWork
 	if !slices.ContainsFunc(v.Loads, canOverload) || nothingToCheck {
 		return nil
@@ -138,7 +148,7 @@ func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.
 	c.options.AssumeRates = false // the design already has them, and steady-state runs disable them
 	c.options.Work /= int64(min(len(s.valid), few))
 	c.ignoreAsync = g.Expression.Args["load"] != "" && !g.isFulfilled()
-	c.risks = rareRisks(v)
+	c.rareFaults = rareRisks(v)
 	c.planSteady()
 	return t
 }
@@ -170,7 +180,7 @@ func (t *bySteadyLoad) showsNewProblem() bool {
 			return true
 		}
 	}
-	return p.growing || t.changesOverTime()
+	return p.backlogGrows || t.changesOverTime()
 }
 
 // advance continues the check until it has a verdict or its total work reaches the given amount.
@@ -201,8 +211,8 @@ func (t *bySteadyLoad) refine(work int64) error {
 	c, p := t.climb, t.probe
 	err := c.look(p)
 	for err == nil {
-		worthDeciding := p.Status == Undecided && !p.stuck && t.showsNewProblem()
-		mayContinue := c.done < work || p.outdated
+		worthDeciding := p.Status == Undecided && !p.undecidable && t.showsNewProblem()
+		mayContinue := c.done < work || p.samplesOutdated
 		switch {
 		case worthDeciding && mayContinue:
 			err = c.look(p)
@@ -256,11 +266,11 @@ func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 	case p.whyUnconfirmed != "":
 		f.status, f.why = Undecided, p.whyUnconfirmed
 	case p.Overloaded:
-		f.status, f.why = Missed, p.overload()
+		f.status, f.why = Missed, p.whyOverloaded()
 	case p.Status == Missed && (t.showsNewProblem() || p.Estimates == nil):
 		f.status, f.why = Missed, t.whyMissed()
 	case p.Status == Undecided && t.showsNewProblem():
-		f.status, f.why, f.final = Undecided, "The runs do not show whether the design can sustain the load.", p.stuck
+		f.status, f.why, f.final = Undecided, "The runs do not show whether the design can sustain the load.", p.undecidable
 		f.remedy = LargerBudget
 	case t.changesOverTime():
 		f.status = Met
@@ -284,7 +294,7 @@ func (t *bySteadyLoad) whyMissed() string {
 	if !t.changesOverTime() {
 		return goal + " is missed if the load continues at its mean rate."
 	}
-	return t.probe.assumed().After(goal + " is missed once the systems reach a steady state.")
+	return t.probe.shortcutCaveat().After(goal + " is missed once the systems reach a steady state.")
 }
 
 // steadyLoad returns the constant-load check for a probe whose scenario is run as written, or nil
@@ -299,7 +309,7 @@ func (c *Climb) steadyLoad(p *Probe) *bySteadyLoad {
 	if path := c.limit.Path; strings.HasPrefix(path, "systems.") || strings.Contains(path, ".open") {
 		t.climb.limit.Path, t.climb.limit.Unit, t.value = path, c.limit.Unit, p.Value
 	}
-	t.climb.risks = c.risks
+	t.climb.rareFaults = c.rareFaults
 	t.climb.planSteady()
 	return t
 }
@@ -327,7 +337,8 @@ func (c *Climb) lookAsWritten(p *Probe) (err error) {
 		p.ownStatus = p.Status
 	}
 	p.Status = Undecided
-	if p.steadyFinding, err = p.steadyCheck.advance(0); err != nil {
+	const noExtraWork = 0 // the check takes only the steps that it cannot skip
+	if p.steadyFinding, err = p.steadyCheck.advance(noExtraWork); err != nil {
 		return err
 	}
 	f, steady := p.steadyFinding, p.steadyCheck.probe
@@ -336,7 +347,7 @@ func (c *Climb) lookAsWritten(p *Probe) (err error) {
 	p.Overloaded = f.status == Missed && steady.Overloaded
 	p.backlogIn = steady.backlogIn
 	if f.status == Missed || f.status == Undecided {
-		p.Status, p.stuck = f.status, f.final
+		p.Status, p.undecidable = f.status, f.final
 	}
 	// Attach the finding to one goal: the one missed, or else the one on fulfilled, or else the first.
 	about := slices.IndexFunc(c.limit.Goals, func(g Goal) bool { return g.Text == p.steadyCheck.missed() })

@@ -16,6 +16,17 @@ import (
 	"nines/sim"
 )
 
+// This file evaluates goals over a year with rare faults. A year.Study simulates each failure mode in
+// short trials (Episodes), and weights them by failure rate. In its result, BadMinutes is downtime,
+// Risks and Modes break that down by fault and by failed machines, Omitted bounds the downtime from
+// failures that were not sampled, and Hopeless means that no number of trials can decide the goal.
+// Rules are the goals other than availability. A year.Shortfall says that the simulation limit is too
+// small.
+//
+// A look is one batch of work, counted in simulated events. The limit is divided among the candidate
+// designs, into at most `few` shares. A finding is a long-term verdict, and is final if more work
+// cannot change it. A refusal is an error that ends one candidate, but not the search.
+
 // rareRisks names the faults with a failure rate that an ordinary run is likely to miss: they start
 // after it ends, or their mean time between occurrences is longer than the run.
 func rareRisks(s *experiments.Scenario) (names []string) {
@@ -166,8 +177,8 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
 		e.Why = r.Advice
 	}
-	dry, stopped := t.quotaRunsOut()
-	if err = cmp.Or(err, stopped); dry {
+	exhausted, stopped := t.quotaRunsOut()
+	if err = cmp.Or(err, stopped); exhausted {
 		e.LongRun, e.Why = Missed, t.quotaFinding.why
 		e.forgetRemarks()
 	}
@@ -179,9 +190,9 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 // overload collapse, and differences from real products.
 func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	f := r.Fulfilled
-	incomplete := f != nil && worse(f.Availability.Value, r.Availability.Value)
+	incomplete := f != nil && fulfilledIsWorse(f.Availability.Value, r.Availability.Value)
 	if t.caveat && incomplete {
-		harm = onlyFulfilled("the share of requests completed over a year (fulfilled)", f.Availability.Value)
+		harm = lowFulfilledCaveat("the share of requests completed over a year (fulfilled)", f.Availability.Value)
 	}
 	if r.Losses > 0 {
 		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", fmt.Sprintf("about %.3g", r.Losses)))
@@ -198,7 +209,7 @@ func (t *byYear) minus(other trial) stats.Interval {
 // check implements longRun: it evaluates over a year a goal whose estimate comes from ordinary
 // runs. If the year cannot be simulated, the finding is undecided and final.
 func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err error) {
-	if dry, err := t.quotaRunsOut(); dry || err != nil {
+	if exhausted, err := t.quotaRunsOut(); exhausted || err != nil {
 		return t.quotaFinding, err
 	}
 	f.status = Undecided
@@ -282,7 +293,7 @@ func (c *Climb) overYear(p *Probe) error {
 			p.Status, p.whyUnconfirmed = Missed, ""
 			break
 		} else if e.LongRun == Undecided {
-			p.whyUnconfirmed = cmp.Or(p.whyUnconfirmed, e.Why+" To exclude one rare fault, add --set faults."+c.risks[0]+"=~. To exclude all rare faults, add --without-risks.")
+			p.whyUnconfirmed = cmp.Or(p.whyUnconfirmed, e.Why+" To exclude one rare fault, add --set faults."+c.rareFaults[0]+"=~. To exclude all rare faults, add --without-risks.")
 		}
 	}
 	p.yearChecked = true

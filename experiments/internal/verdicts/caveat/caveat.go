@@ -65,7 +65,8 @@ func Stored(code Code, sentences ...string) (l List) {
 	return l
 }
 
-// mayOverturn tells whether a caveat belongs in the first paragraph.
+// mayOverturn tells whether a caveat could reverse the verdict, and so belongs in the first paragraph
+// of the output. The catalog ranks such codes first, in the list major.
 func (c Caveat) mayOverturn() bool { return c.Code.rank() < len(major) && !c.Confirms }
 
 // equal tells whether two caveats say the same.

@@ -5,6 +5,11 @@ import (
 	"slices"
 )
 
+// A command prints its answer in a first paragraph, and then a table. This file selects and orders the
+// caveats for both places. The Parts of a caveat are the systems, workloads or keys that it is about,
+// and Where lists the variants to which it applies (nil: all). The code Difference is a known
+// difference from a real product, and Unreached a system that no workload reaches.
+
 // leadingMax is how many caveats stand in the first paragraph. More would bury the answer.
 const leadingMax = 2
 

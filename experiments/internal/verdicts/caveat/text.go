@@ -9,6 +9,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file turns caveats into sentences. The catalog has an entry for each code, with templates for
+// the text (or a warning) and the remedy. The Parts of a caveat are the systems, workloads or keys
+// that it is about. Stored sentences are those read from a results folder.
+
 // The most names that a sentence lists before it says "and N more". The JSON has all.
 const (
 	fewNames  = 3

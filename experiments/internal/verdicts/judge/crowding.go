@@ -6,6 +6,10 @@ import (
 	"nines/experiments"
 )
 
+// This file finds when a run was overloaded. An Observation is what a run has recorded, and an account
+// is one system's part of that. The Backlog of a pool or server lists the time spans in which requests
+// queued for it.
+
 // Parts is the number of equal slices into which the measured window is divided to detect an
 // overload collapse. It must be at most 64, because a set of slices is a uint64.
 const Parts = 60

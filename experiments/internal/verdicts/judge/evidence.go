@@ -7,6 +7,10 @@ import (
 	"nines/experiments/stats"
 )
 
+// This file turns measured values into verdicts. A Quantity is the value of a measure in one run: Num,
+// or Num/Den for a ratio. Its Open counts the operations that were unfinished when the run ended. A
+// quantity with the unit Judgement is a pass/fail check, and has a Verdict instead of a number.
+
 // Status is what the evidence says of an expectation.
 type Status uint8
 
@@ -62,7 +66,8 @@ func IsUnknown(e experiments.Expression, q experiments.Quantity) bool {
 	if q.Defined() {
 		return q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided
 	}
-	return q.Unknown || e.Measure != nil && e.Measure.Complete
+	appliesToEveryRun := e.Measure != nil && e.Measure.Complete
+	return q.Unknown || appliesToEveryRun
 }
 
 // Highest returns the largest value that q can reach once its unfinished (Open) work ends. For a
@@ -137,6 +142,7 @@ func (e Evidence) unless(doubtful bool) Status {
 }
 
 // IsFulfilled tells whether a measure is the share of fulfilled work, and not a user's own of that name.
+// The built-in one is recognised by Follow, its hook for tracking asynchronous work.
 func IsFulfilled(e experiments.Expression) bool {
 	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
 }

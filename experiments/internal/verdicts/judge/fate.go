@@ -80,5 +80,5 @@ func (c Counts) Judged() int64 { return c.Fulfilled() + c[Waiting] + c.Harmed() 
 // behind the declining one have hardly been exercised. The value is a heuristic.
 const TestedMin = 0.1
 
-// Untested tells whether less than TestedMin was judged.
+// Untested reports whether so many operations were declined that less than TestedMin of them remain.
 func (c Counts) Untested() bool { return c[Declined] > (1/TestedMin-1)*c.Judged() }

@@ -7,6 +7,10 @@ import (
 	"nines/sim"
 )
 
+// This file tells when faults end. An Episode is one occurrence of a fault: As is that fault's
+// definition, and InForce means that it is active now. The operator is a simulated person who repairs
+// faults.
+
 // LastHealing returns when the last fault of a run ended: sim.Start if there was none, and
 // sim.Never if one is still active. Liveness checks count from that time.
 func LastHealing(o *experiments.Observation) sim.Time {

@@ -9,6 +9,10 @@ import (
 	"nines/workloads/history"
 )
 
+// This file counts acknowledged writes that a store has lost. An Observation is what a run has
+// recorded, and an account is one system's part of that. A history lists the operations that a system
+// received (was Asked), with their outcomes.
+
 // Keeper is implemented by the account of a system that stores data. It is consulted only in runs
 // that record operation histories.
 type Keeper interface {

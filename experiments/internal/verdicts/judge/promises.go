@@ -9,6 +9,11 @@ import (
 	"nines/sim/words"
 )
 
+// This file finds the guarantees (promises) of systems, and classifies expectations. A Placed is one
+// system of a scenario, and its kind is its type, such as raft. An Expression is a measure with its
+// arguments, such as lost(db). Judgement is the unit of a pass/fail check, and Chance that of a
+// probability.
+
 // Promising is implemented by the options of a kind that gives guarantees beyond the consistency
 // checks among its default measures. A kind that stores data guarantees NoLoss. Guarantees are
 // never inferred from a measure's name, because a user's own "lost" may count anything.
@@ -43,7 +48,8 @@ func Promises(s *experiments.Scenario, registry *experiments.Registry) []string 
 	return append(judgements, counts...)
 }
 
-// isReplaced tells whether a user's measure has taken the name of the one in a kind's rule.
+// isReplaced tells whether a user's measure has taken the name of the one in a kind's rule. Only
+// a built-in measure that is marked Defers gives way like this.
 func isReplaced(rule string, kind *experiments.System, registry *experiments.Registry) bool {
 	name, _, _ := strings.Cut(rule, "(")
 	return slices.ContainsFunc(kind.Measures, func(m *experiments.Measure) bool {
@@ -53,7 +59,8 @@ func isReplaced(rule string, kind *experiments.System, registry *experiments.Reg
 
 // Usual returns the measures that are reported for a system by default.
 func Usual(s *experiments.Scenario, p *experiments.Placed) (texts []string) {
-	stronglyConsistent := p.Kind.Judgeable() && !p.Kind.Weak
+	checkerKnowsOperations := p.Kind.Judgeable()
+	stronglyConsistent := checkerKnowsOperations && !p.Kind.Weak
 	mustBeLinearizable := stronglyConsistent && s.Called(p.Name) && !s.Transacts(p.Name)
 	if mustBeLinearizable {
 		texts = []string{"linearizable(%s)"}

@@ -11,6 +11,10 @@ import (
 	"nines/sim/words"
 )
 
+// This file finds the systems that requests can reach, from the scenario alone. A verb is a type of
+// operation, such as read. Policies.Backup names the system that a failed call falls back on. A
+// fallback is adequate unless it discards a write, which has the fate Lost.
+
 // Relying are the options of a system that needs others without calling them for a request, such as a coordinator.
 type Relying interface {
 	// ReliesOn returns the names of these systems.
@@ -116,7 +120,7 @@ func isDispensable(s *experiments.Scenario, c Call) bool {
 		return true
 	}
 	fallsBack := c.Verb != nil && hasFallback(&c.Policies)
-	return fallsBack && standIn(s, c) != Lost
+	return fallsBack && fallbackFate(s, c) != Lost
 }
 
 // visit marks e as reached, and follows its calls as precisely as the system's kind describes them.

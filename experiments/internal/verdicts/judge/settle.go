@@ -9,6 +9,12 @@ import (
 	"nines/sim"
 )
 
+// This file detects the steady state of a simulation (World). Each system gives an Outlook, a forecast
+// of what can still change: its timers run until Until (sim.Never if it cannot tell), state that masks
+// a fault expires by ExpiresTo, Counting means that further requests can change it, Cold is the share
+// of requests that suffer from its warm-up, and Cycle is the period of any repeating behaviour.
+// World.Outlooks has one per system, and a last one for callers' policies, machines and the network.
+
 // Cause is a reason why a simulation has not reached a steady state. The higher the value, the
 // less is known about what may still change.
 type Cause uint8
@@ -120,7 +126,8 @@ func (p Prospect) Pending(causes ...Cause) Pending {
 	return Pending{}
 }
 
-// HarmOutlook returns what a fault can still do while it lasts.
+// HarmOutlook returns what a fault can still do while it lasts. f.Harm implements the fault. If it has
+// no forecast of its own, only a fault whose effect builds up (Gradual) can still change anything.
 func HarmOutlook(f *experiments.Fault, changed sim.Time) experiments.Outlook {
 	if s, ok := f.Harm.(experiments.Settling); ok {
 		return s.Outlook(changed)

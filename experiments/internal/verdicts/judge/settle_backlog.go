@@ -43,7 +43,7 @@ func NewBacklog(from, to sim.Time) *Backlog {
 }
 
 // BacklogOf returns the backlog of the given workloads, or of all if none is given, from a time
-// until now. The scenario must have been passed to Follow.
+// until now. The scenario must have been passed to Follow, which turns on the tracking of operations.
 func BacklogOf(w *experiments.World, from sim.Time, loads ...int) *Backlog {
 	b, work := NewBacklog(from, w.Engine.Now()), WorkOf(w)
 	for load := range work.loads {
@@ -56,7 +56,8 @@ func BacklogOf(w *experiments.World, from sim.Time, loads ...int) *Backlog {
 	return b
 }
 
-// Add counts an operation. Those that began before the span count too.
+// Add counts an operation. Those that began before the span count too. r.At is when it finished, or
+// sim.Never, and r.System is where it is queued.
 func (b *Backlog) Add(began sim.Time, r Result) {
 	if began > b.to || r.At <= b.from {
 		return

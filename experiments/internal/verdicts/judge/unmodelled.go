@@ -16,7 +16,7 @@ func Unmodelled(s *experiments.Scenario) (all caveat.List) {
 	return all
 }
 
-// NotJudged is the reason for such a verdict in a clause, and is empty if the scenario can be judged.
+// NotJudged returns a clause that names the first unmodelled architecture, or "" if there is none.
 func NotJudged(s *experiments.Scenario) string {
 	for _, p := range s.Systems {
 		if p.Unmodelled != nil {

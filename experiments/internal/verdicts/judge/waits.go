@@ -8,6 +8,10 @@ import (
 	"nines/workloads/measure"
 )
 
+// This file measures durations when some work never finishes. A Quantity is the value of a measure in
+// one run. Its Open counts the unfinished operations that could still raise it. The unit Span is a
+// single duration, and Average is a mean of Den durations.
+
 // Waited returns the durations of finished work and the ages of work that is unfinished at the end
 // of the run, in any order. Measuring only finished work would look best just when all work has
 // stopped.

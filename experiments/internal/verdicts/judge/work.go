@@ -9,17 +9,23 @@ import (
 	"nines/sim"
 )
 
+// The fate of an operation is its outcome including asynchronous work, ordered from Done (best) to
+// Lost (worst). A holder is a system, such as a queue, that accepts a job and processes it after
+// responding. A part is a call whose outcome the response to the user does not show. A detached call
+// is one that its caller does not wait for. A gathering run is a long run that aggregates its measures
+// as it goes, instead of keeping every operation; World.Gathering is nil in any other run.
+
 // Work tracks each operation of a run to its final outcome. An operation's work is a tree: its
 // calls may leave jobs at Holders, whose own calls may leave further jobs. All IDs in that tree lie
 // between the operation's ID and the next operation's, which is World.Spacing higher. So any ID
 // maps to its operation by arithmetic; see place.
 type Work struct {
-	world    *experiments.World // nil once the run is over
-	scenario *experiments.Scenario
-	spacing  uint64
-	loads    []loadWork
-	holders  []*holder
-	harmed   map[job][]Shortfall // see Shortfalls
+	world      *experiments.World // nil once the run is over
+	scenario   *experiments.Scenario
+	spacing    uint64
+	loads      []loadWork
+	holders    []*holder
+	shortfalls map[job][]Shortfall // see Shortfalls
 
 	// Free lists, to avoid allocations.
 	sparePage  *page
@@ -63,11 +69,11 @@ type Invocation struct {
 	Endpoint *ask.Endpoint
 }
 
-// holder is a system with Deferring options.
+// holder is a system that does asynchronous work after it responds, such as a queue.
 type holder struct {
 	Deferring
 	system   string
-	number   uint32 // its ask.Origin.Holder; always above ofLoads
+	number   uint32 // its ask.Origin.Holder; always above workloadHolder
 	instance Holder // nil before the first use, and once the run is over
 	indexed  int    // how many of its jobs have been linked to their operations
 }
@@ -85,13 +91,14 @@ func Follow(s *experiments.Scenario) { s.NewFollower = NewWork }
 // WorkOf returns the work of a world whose scenario was given to Follow.
 func WorkOf(w *experiments.World) *Work { return w.Follower().(*Work) }
 
-// NewWork makes the follower of a run.
+// NewWork returns a Work as the Follower of a run: the observer that the simulation notifies of every
+// call.
 func NewWork(world *experiments.World) experiments.Follower {
 	s := world.Scenario
-	w := &Work{world: world, scenario: s, spacing: world.Spacing(), harmed: make(map[job][]Shortfall), loads: make([]loadWork, len(s.Loads))}
+	w := &Work{world: world, scenario: s, spacing: world.Spacing(), shortfalls: make(map[job][]Shortfall), loads: make([]loadWork, len(s.Loads))}
 	for _, p := range s.Systems {
 		if d, ok := p.Options.(Deferring); ok {
-			w.holders = append(w.holders, &holder{Deferring: d, system: p.Name, number: uint32(ofLoads + 1 + len(w.holders))})
+			w.holders = append(w.holders, &holder{Deferring: d, system: p.Name, number: uint32(workloadHolder + 1 + len(w.holders))})
 		}
 	}
 	return w
@@ -150,7 +157,7 @@ func (w *Work) begin(o *ask.Operation) {
 	load, _ := w.place(o.ID)
 	l := &w.loads[load]
 	if l.count%pageSize == 0 {
-		w.gather(load, false)
+		w.gather(load, duringRun)
 		// The page before the last one has had time to end.
 		for n := max(0, l.count-2*pageSize); n < l.count-pageSize && w.world.Gathering() == nil; n++ {
 			w.finish(load, n)
@@ -174,7 +181,7 @@ func (w *Work) finish(load, n int) {
 		return
 	}
 	for p := op.parts; p != nil; p = p.next {
-		if p.open > 0 {
+		if p.inFlight > 0 {
 			return
 		}
 	}
@@ -209,7 +216,7 @@ func (w *Work) Of(load, n int) Result {
 		return r
 	}
 	id := ask.ID((uint64(n)*uint64(len(w.loads))+uint64(load))*w.spacing + 1)
-	r = w.withParts(op, job{ofLoads, id}, r)
+	r = w.withParts(op, job{workloadHolder, id}, r)
 	canBeLate := limit > 0 && (r.Fate.Fulfilled() || r.Fate == Waiting)
 	if canBeLate && min(r.At, w.now()).Sub(op.At) > limit {
 		r.Fate = Late
@@ -228,7 +235,7 @@ func (w *Work) withParts(op *operation, of job, r Result) Result {
 		if p.parent != of {
 			continue
 		}
-		if result := w.ofPart(op, p); p.optional {
+		if result := w.partResult(op, p); p.optional {
 			r.Fate = max(r.Fate, min(result.Fate, Degraded))
 		} else {
 			r = r.And(result)
@@ -237,22 +244,22 @@ func (w *Work) withParts(op *operation, of job, r Result) Result {
 	return r
 }
 
-// ofPart returns the result of a call's best attempt, including the job that it left at the callee.
+// partResult returns the result of a call's best attempt, including the job that it left at the callee.
 // A detached call in flight is Waiting, or Lost if its caller has crashed.
-func (w *Work) ofPart(op *operation, p *part) Result {
+func (w *Work) partResult(op *operation, p *part) Result {
 	c, end := p.caller, p.latest
 	switch {
-	case p.open > 0 && c.crashed == sim.Never:
-		end = ending{sim.Never, Waiting, true}
-	case p.open > 0:
-		end = ending{c.crashed, Lost, true}
+	case p.inFlight > 0 && c.crashed == sim.Never:
+		end = ending{at: sim.Never, fate: Waiting, known: true}
+	case p.inFlight > 0:
+		end = ending{at: c.crashed, fate: Lost, known: true}
 	}
 	end = p.earlier.or(end)
 	r := Result{Fate: end.fate, At: end.at}
-	if c.callee != nil && p.handed {
-		r = r.And(w.ofJob(op, c.callee, p.id, end.at))
+	if c.callee != nil && p.jobAccepted {
+		r = r.And(w.jobResult(op, c.callee, p.id, end.at))
 	} else if c.callee != nil && r.Fate == Lost { // only the acknowledgement may have been lost
-		if held := w.ofJob(op, c.callee, p.id, end.at); held.Fate.Fulfilled() {
+		if held := w.jobResult(op, c.callee, p.id, end.at); held.Fate.Fulfilled() {
 			r = held
 		}
 	}
@@ -262,9 +269,9 @@ func (w *Work) ofPart(op *operation, p *part) Result {
 	return r
 }
 
-// ofJob returns the best fate among the jobs that the attempts of a call left at h. If there is
+// jobResult returns the best fate among the jobs that the attempts of a call left at h. If there is
 // none, the work counts as lost at the time it was acknowledged.
-func (w *Work) ofJob(op *operation, h *holder, id ask.ID, confirmed sim.Time) Result {
+func (w *Work) jobResult(op *operation, h *holder, id ask.ID, confirmed sim.Time) Result {
 	w.index(h)
 	wanted, r := job{h.number, id}, Result{Fate: Lost, At: sim.Never}
 	for held := op.jobs; held != nil; held = held.next {
@@ -285,10 +292,10 @@ func (w *Work) Close() {
 		return
 	}
 	for load := range w.loads {
-		w.gather(load, true)
+		w.gather(load, afterRun)
 		for l, n := &w.loads[load], 0; w.world.Gathering() == nil && n < l.count; n++ {
 			r := w.Of(load, n)
-			w.noteHarm(l.at(n), r)
+			w.noteShortfalls(l.at(n), r)
 			l.at(n).fate, l.at(n).ended = r.Fate, r.At
 		}
 	}

@@ -5,8 +5,15 @@ import (
 	"nines/sim"
 )
 
-// ofLoads is the ask.Origin.Holder of operations that no system has taken over.
-const ofLoads = 1
+// This file records calls for Work, which tracks every operation of a run. The fate of an operation is
+// its outcome including asynchronous work, ordered from Done (best) to Lost (worst). Declined means
+// refused for a business reason, such as "sold out". A holder is a system, such as a queue, that
+// accepts a job and processes it after responding. A detached call is one that its caller does not
+// wait for. Each call carries an Origin: the Holder for whose job it is made, and the offset (Beside)
+// of its ID from that job's ID.
+
+// workloadHolder is the ask.Origin.Holder of operations that no system has taken over.
+const workloadHolder = 1
 
 // job identifies a piece of work by the number of its holder and its ID.
 type job struct {
@@ -34,10 +41,10 @@ type part struct {
 	attempt         ask.ID
 	latest, earlier ending
 
-	open     int32  // detached calls under way
-	ways     uint16 // for an optional call: how many IDs, from id on, belong to its subtree
-	optional bool
-	handed   bool // the callee has acknowledged the job
+	inFlight    int32  // detached calls under way
+	storePaths  uint16 // for an optional call: how many IDs, from id on, belong to its subtree
+	optional    bool
+	jobAccepted bool // the callee has acknowledged the job
 }
 
 // ending is a compact Result. The zero value means that there is no outcome yet.
@@ -61,20 +68,20 @@ func (p *part) end(attempt ask.ID, fate Fate, at sim.Time) {
 	if attempt != p.attempt {
 		p.attempt, p.earlier, p.latest = attempt, p.earlier.or(p.latest), ending{}
 	}
-	p.latest = ending{at, max(p.latest.fate, fate), true}
+	p.latest = ending{at: at, fate: max(p.latest.fate, fate), known: true}
 }
 
 // caller observes the calls from one machine to one system. A restarted machine gets a new caller.
 type caller struct {
 	link
-	work      *Work
-	policies  ask.Policies
-	ofLoad    bool              // the machine is a workload's client, so each call is a new operation
-	own       uint32            // the number of its system, if that is a Holder; otherwise 0
-	callee    *holder           // nil if the called system has no asynchronous work
-	declining DecliningByResult // may be nil
-	crashed   sim.Time          // sim.Never while the machine is up
-	standIns  map[Request]Fate  // cache for standIn
+	work          *Work
+	policies      ask.Policies
+	ofLoad        bool              // the machine is a workload's client, so each call is a new operation
+	own           uint32            // the number of its system, if that is a Holder; otherwise 0
+	callee        *holder           // nil if the called system has no asynchronous work
+	declining     DecliningByResult // may be nil
+	crashed       sim.Time          // sim.Never while the machine is up
+	fallbackFates map[Request]Fate  // cache for fallbackFate
 }
 
 // Calls returns the observer for the calls from one machine to one system.
@@ -91,7 +98,7 @@ func (w *Work) Calls(from, to string, ofLoad bool, p ask.Policies) ask.Follower 
 func (c *caller) Began(o *ask.Operation, detached bool) {
 	switch {
 	case c.ofLoad:
-		o.Origin.Holder = ofLoads
+		o.Origin.Holder = workloadHolder
 		c.work.begin(o)
 	case o.Origin.Holder == 0:
 		o.Origin.Holder = c.own
@@ -101,9 +108,9 @@ func (c *caller) Began(o *ask.Operation, detached bool) {
 	}
 	if p := c.partOf(o); p != nil {
 		if p.caller.crashed != sim.Never {
-			p.open = 0
+			p.inFlight = 0
 		}
-		p.caller, p.open = c, p.open+1
+		p.caller, p.inFlight = c, p.inFlight+1
 	}
 }
 
@@ -122,24 +129,24 @@ func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool)
 		}
 	}
 	accepted := fate != Failed && !fellBack
-	handed := accepted && c.callee != nil && c.callee.Defers(o.Verb)
+	jobAccepted := accepted && c.callee != nil && c.callee.Defers(o.Verb)
 	switch {
 	case fellBack:
-		fate = max(fate, c.standIn(o))
+		fate = max(fate, c.fallbackFate(o))
 	case detached && fate == Failed:
 		fate = Lost
 	case fate == Failed:
 		return
-	case detached, handed, declined: // this and the empty cases below are recorded unchanged
+	case detached, jobAccepted, declined: // this and the empty cases below are recorded unchanged
 	case c.own != 0 && fate != Done: // a holder treats any response as a success
-	case hasFallback(&c.policies) && c.standIn(o) == Lost: // another attempt may be thrown away
+	case hasFallback(&c.policies) && c.fallbackFate(o) == Lost: // another attempt may be thrown away
 	case o.Origin.Optional && o.Verb.Mutates: // a store may lose it without harm
 	default:
 		return
 	}
 	if p := c.partOf(o); p != nil {
-		if p.handed = p.handed || handed; detached {
-			p.open = max(0, p.open-1)
+		if p.jobAccepted = p.jobAccepted || jobAccepted; detached {
+			p.inFlight = max(0, p.inFlight-1)
 		}
 		p.end(o.ID, fate, c.work.now())
 	}
@@ -165,16 +172,16 @@ func fateOf(a *ask.Answer) Fate {
 	return Done
 }
 
-// standIn caches the function standIn, which searches the call graph.
-func (c *caller) standIn(o *ask.Operation) Fate {
+// fallbackFate caches the function fallbackFate, which searches the call graph.
+func (c *caller) fallbackFate(o *ask.Operation) Fate {
 	r := Request{c.to, o.Verb, o.Endpoint}
-	fate, known := c.standIns[r]
+	fate, known := c.fallbackFates[r]
 	if !known {
-		if c.standIns == nil {
-			c.standIns = make(map[Request]Fate)
+		if c.fallbackFates == nil {
+			c.fallbackFates = make(map[Request]Fate)
 		}
-		fate = standIn(c.work.scenario, Call{Request: r, Policies: c.policies})
-		c.standIns[r] = fate
+		fate = fallbackFate(c.work.scenario, Call{Request: r, Policies: c.policies})
+		c.fallbackFates[r] = fate
 	}
 	return fate
 }
@@ -204,15 +211,15 @@ func (c *caller) partOf(o *ask.Operation) *part {
 	p.optional = o.Origin.Optional
 	p.next, op.parts = op.parts, p
 	if p.optional {
-		p.ways = uint16(c.ways(o.Endpoint))
+		p.storePaths = uint16(c.storePaths(o.Endpoint))
 	}
 	op.needsParts = op.needsParts || p.optional || c.callee != nil
 	return p
 }
 
-// ways returns the number of call paths from the callee's endpoint to stores. Each path has its own
+// storePaths returns the number of call paths from the callee's endpoint to stores. Each path has its own
 // ID.
-func (c *caller) ways(e *ask.Endpoint) uint64 {
+func (c *caller) storePaths(e *ask.Endpoint) uint64 {
 	if e == nil {
 		return c.work.world.EndpointWays(c.to, "")
 	}

@@ -10,13 +10,23 @@ import (
 	"nines/workloads/measure"
 )
 
+// This file supplies the outcomes of operations to the measures. The fate of an operation is its
+// outcome including asynchronous work, ordered from Done (best) to Lost (worst). Work tracks these
+// fates, and is the run's Follower (its observer of calls) if tracking is on. Declined means refused
+// for a business reason, such as "sold out".
+//
+// A gathering run is a long run that aggregates its measures as it goes, instead of keeping every
+// operation; its Observation has Gathered set. Work stores operations in pages, so that such a run can
+// free them. A Stored result is one that can still be lost, because it depends on a system keeping its
+// data.
+
 // Fates yields the operations that a workload began in a window, with their fates. The run must
 // have a Work and must not be a gathering run. Unlike Work.Of, it accounts for writes that stores
 // have lost, provided that the run is over and has recorded its histories.
 func Fates(o *experiments.Observation, load string, window measure.Window) iter.Seq2[Invocation, Fate] {
 	w := o.Follower().(*Work)
-	number := w.numberOf(load)
-	l, wiped := &w.loads[number], wipedIn(o).fates
+	number := w.loadIndex(load)
+	l, wiped := &w.loads[number], lostWritesIn(o).fates
 	return func(yield func(Invocation, Fate) bool) {
 		first := sort.Search(l.count, func(n int) bool { return l.at(n).At >= window.From })
 		for n := first; n < l.count && l.at(n).At < window.To; n++ {
@@ -34,14 +44,14 @@ func Fates(o *experiments.Observation, load string, window measure.Window) iter.
 // HearFates replaces Fates in a gathering run. It calls hear once for each operation of a workload,
 // when the fate is final or the run is over.
 func HearFates(g *experiments.Gathering, load string, hear func(Invocation, Fate)) {
-	want := wanted(g, load)
+	want := demandFor(g, load)
 	want.listeners = append(want.listeners, hear)
 }
 
 // KeepFates makes a gathering run keep a workload's operations and their fates, for Entries.
 func KeepFates(g *experiments.Gathering, load string) {
 	g.Keep(load)
-	wanted(g, load).kept = true
+	demandFor(g, load).kept = true
 }
 
 // Entries returns the operations of a workload without the declined ones. Those whose fate is at
@@ -53,7 +63,7 @@ func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
 	if !follows {
 		return all
 	}
-	judged, number := make([]ask.Entry, 0, len(all)), w.numberOf(load)
+	judged, number := make([]ask.Entry, 0, len(all)), w.loadIndex(load)
 	for n, e := range all {
 		var fate Fate
 		if o.Gathered {
@@ -71,7 +81,7 @@ func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
 	return judged
 }
 
-func (w *Work) numberOf(load string) int {
+func (w *Work) loadIndex(load string) int {
 	return slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
 }
 
@@ -81,9 +91,12 @@ type demand struct {
 	kept      bool
 }
 
-func wanted(g *experiments.Gathering, load string) *demand {
+func demandFor(g *experiments.Gathering, load string) *demand {
 	return experiments.Once(g.SoFar, "demand for the fates of "+load, func(*experiments.Observation) *demand { return new(demand) })
 }
+
+// Values for the argument over of gather.
+const duringRun, afterRun = false, true
 
 // gather reports operations with a final fate to the listeners, and frees each page that is fully
 // counted. If over is set, the run has ended and every fate is final. It does nothing outside a
@@ -93,7 +106,7 @@ func (w *Work) gather(load int, over bool) {
 	if g == nil {
 		return
 	}
-	want := wanted(g, w.scenario.Loads[load].Name)
+	want := demandFor(g, w.scenario.Loads[load].Name)
 	if want.kept {
 		l.kept = append(l.kept, make([]Fate, l.count-len(l.kept))...)
 	}
@@ -119,7 +132,7 @@ func (w *Work) gather(load int, over bool) {
 			if want.kept {
 				l.kept[first+p.counted] = r.Fate
 			}
-			w.noteHarm(op, r)
+			w.noteShortfalls(op, r)
 			w.release(op)
 		}
 		l.pages[number], w.sparePage, p.counted = nil, p, 0

@@ -7,6 +7,12 @@ import (
 	"nines/nodes/ask"
 )
 
+// This file analyses the call graph of a scenario without running it. A verb is a type of operation,
+// such as read. A detached call is one that its caller does not wait for, and Policies.Backup names
+// the system that a failed call falls back on. A fate is an outcome including asynchronous work. The
+// measure yield counts requests that succeed within the deadline; fulfilled also requires their
+// asynchronous work to complete.
+
 // Deferring is implemented by the options of a system that does asynchronous work after it
 // responds. Its instance must be a Holder.
 type Deferring interface {
@@ -57,9 +63,9 @@ type Call struct {
 	Optional, Detached bool
 }
 
-// toBackup returns the call that goes to the fallback system of c, if there is one that supports
+// toFallback returns the call that goes to the fallback system of c, if there is one that supports
 // the verb.
-func (c Call) toBackup(s *experiments.Scenario) (backup Call, exists bool) {
+func (c Call) toFallback(s *experiments.Scenario) (backup Call, exists bool) {
 	if c.Policies.Backup == "" {
 		return c, false
 	}
@@ -80,6 +86,9 @@ func callsFor(s *experiments.Scenario, r Request) (calls []Call) {
 	return calls
 }
 
+// Values for the argument optional of leadsTo and changes.
+const skipOptional, followOptional = false, true
+
 // leadsTo searches the call graph breadth first, including fallbacks, and reports whether it finds
 // a call for which such is true. It follows optional calls only if optional is set.
 func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Call) bool) bool {
@@ -94,7 +103,7 @@ func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Cal
 		if such(c) {
 			return true
 		}
-		if backup, exists := c.toBackup(s); exists {
+		if backup, exists := c.toFallback(s); exists {
 			calls = append(calls, backup)
 		}
 		if !seen[c.Request] {
@@ -105,19 +114,19 @@ func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Cal
 }
 
 // Changes tells whether a request can change data, at its system or behind it.
-func Changes(s *experiments.Scenario, r Request) bool { return changes(s, r, true) }
+func Changes(s *experiments.Scenario, r Request) bool { return changes(s, r, followOptional) }
 
 func changes(s *experiments.Scenario, r Request, optional bool) bool {
 	return leadsTo(s, []Call{{Request: r}}, optional, func(c Call) bool { return c.Verb.Mutates && s.System(c.System).Kind.Verbs != nil })
 }
 
-// standIn returns the fate of a call that its fallback handled: Degraded if the call changes no
+// fallbackFate returns the fate of a call that its fallback handled: Degraded if the call changes no
 // data, Done if the fallback stores the write, and otherwise Lost.
-func standIn(s *experiments.Scenario, c Call) Fate {
-	if !changes(s, c.Request, false) {
+func fallbackFate(s *experiments.Scenario, c Call) Fate {
+	if !changes(s, c.Request, skipOptional) {
 		return Degraded
 	}
-	if backup, exists := c.toBackup(s); exists && changes(s, backup.Request, false) {
+	if backup, exists := c.toFallback(s); exists && changes(s, backup.Request, skipOptional) {
 		return Done
 	}
 	return Lost
@@ -153,7 +162,7 @@ func defers(s *experiments.Scenario, c Call) bool {
 // Defers reports whether some workload causes asynchronous work that is not optional.
 func Defers(s *experiments.Scenario) bool {
 	return slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
-		return leadsTo(s, callsOf(&l), false, func(c Call) bool { return defers(s, c) })
+		return leadsTo(s, callsOf(&l), skipOptional, func(c Call) bool { return defers(s, c) })
 	})
 }
 
@@ -165,6 +174,6 @@ func Differs(s *experiments.Scenario, load string) bool {
 		d, ok := s.System(c.System).Options.(Declining)
 		return ok && d.MayDecline()
 	}
-	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && standIn(s, c) == Lost }
-	return l.FulfilWithin > 0 || leadsTo(s, callsOf(l), false, hides) || leadsTo(s, callsOf(l), true, declines)
+	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && fallbackFate(s, c) == Lost }
+	return l.FulfilWithin > 0 || leadsTo(s, callsOf(l), skipOptional, hides) || leadsTo(s, callsOf(l), followOptional, declines)
 }

@@ -7,6 +7,13 @@ import (
 	"nines/nodes/ask"
 )
 
+// This file traces writes that a store has lost back to the users' operations. The fate of an
+// operation is its outcome including asynchronous work, ordered from Done (best) to Lost (worst). Work
+// tracks these fates, and is the run's Follower (its observer of calls) if tracking is on. A holder is
+// a system, such as a queue, that accepts a job and processes it after responding. A Promising system
+// declares guarantees, such as durability. A Keeper can tell which individual writes survive, if the
+// run has recorded histories (logs of all operations).
+
 // Stores returns the measures of losses of each system at which work ends by being stored.
 // A Holder is not among them, because the fates of its jobs tell its losses.
 func Stores(s *experiments.Scenario) (losses []experiments.Expression) {
@@ -27,12 +34,12 @@ type wiped struct {
 
 // Untraced reports whether a store has lost data, or may have, that cannot be attributed to an
 // operation. Fates is then optimistic by an unknown amount.
-func Untraced(o *experiments.Observation) bool { return wipedIn(o).untraced }
+func Untraced(o *experiments.Observation) bool { return lostWritesIn(o).untraced }
 
-// wipedIn attributes the stores' lost writes to the operations that made them, ignoring optional
+// lostWritesIn attributes the stores' lost writes to the operations that made them, ignoring optional
 // calls. The result is cached. It is empty before the end of the run, and in a run without
 // histories.
-func wipedIn(o *experiments.Observation) wiped {
+func lostWritesIn(o *experiments.Observation) wiped {
 	w := o.Follower().(*Work)
 	if w.world != nil || !o.Scenario.KeepsHistories() {
 		return wiped{}
@@ -73,7 +80,7 @@ func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool
 // nil, only their calls count.
 func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
-		inOptionalSubtree := p.optional && id >= p.id && uint64(id-p.id) < uint64(p.ways)
+		inOptionalSubtree := p.optional && id >= p.id && uint64(id-p.id) < uint64(p.storePaths)
 		if !inOptionalSubtree {
 			continue
 		}

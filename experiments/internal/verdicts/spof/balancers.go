@@ -16,8 +16,8 @@ func hasDefaultBalancers(system experiments.Built) bool {
 	return ok && b.DefaultBalancers()
 }
 
-// uncheckedIn returns the systems whose load balancers currently route requests to a crashed machine.
-func uncheckedIn(w *experiments.World) (systems []string) {
+// routingToDeadMachines returns the systems whose load balancers currently route requests to a crashed machine.
+func routingToDeadMachines(w *experiments.World) (systems []string) {
 	for _, system := range w.Systems {
 		if b, ok := system.Instance.(balanced); ok && b.RoutesToDead() {
 			systems = append(systems, system.Name)

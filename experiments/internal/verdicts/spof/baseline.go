@@ -14,6 +14,18 @@ import (
 	"nines/workloads"
 )
 
+// This file measures the fault-free baseline, and derives from it when to crash and how long to run.
+// The stage is the scenario without its faults, under a constant load. The horizon is the window after
+// the crash in which lost requests are counted. Watch is the observation time that the user has set,
+// or 0. A request class is the requests of one workload with the same operation or endpoint, and flows
+// holds the finished work and backlog of each. The bench creates the drivers that advance a simulation
+// and can reduce its load.
+//
+// An Outlook is a system's forecast of what can still change, and a Prospect combines those of all
+// systems. Counting: further requests can change it. Reacting: timers run. Warming: a cache fills.
+// Silent: it cannot tell. Metered: it reacts to the request rate. InStep: how long the timers that the
+// first requests started, such as TTLs, stay synchronised.
+
 // Simulation limits of the warm-up. They are heuristics, and small because every run repeats the warm-up.
 const (
 	timerEventsMax = 5000    // events spent waiting for initial timers and cold caches
@@ -29,15 +41,15 @@ const (
 // machine of three. If unseen is not empty, it says why the study cannot rule out a single point of
 // failure.
 func (s *Study) warmUp() (unseen string, err error) {
-	w := s.newWorld(*s.stage, 0)
+	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
 	e := w.world.Engine
 	scaled := e.Processed()
 	requested := ceilSeconds(min(time.Duration(s.variant.Window.From), time.Minute))
-	if err := w.reach(w.began.Add(max(warmUpMin, requested))); err != nil {
+	if err := w.advanceTo(w.began.Add(max(warmUpMin, requested))); err != nil {
 		return "", err
 	}
-	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, warmUpMax)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
+	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, warmUpMax)), Events: s.limitUnlessWatching(eventsUsual), For: func(p judge.Prospect) judge.Pending {
 		s.usuallyWaiting = p.Waiting
 		if e.Now() < sim.Time(timerWarmUpMax) && e.Processed() < timerEventsMax {
 			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
@@ -60,7 +72,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 		err = s.delayLoads(w)
 	}
 	sent, _ := early.requests()
-	loaded := (s.crashAt - s.scaling).Seconds()
+	loaded := (s.crashAt - s.autoscalingTime).Seconds()
 	eventRate, requestRate := max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded
 	return cmp.Or(s.setTimes(eventRate, requestRate), unseen), err
 }
@@ -81,14 +93,14 @@ func (s *Study) delayLoads(warm *trackedWorld) error {
 	)
 	closed := slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open == nil })
 	chosenByUser := s.Watch > 0 || s.variant.Window.From > 0
-	stateless := !closed && s.scaling == 0 && !s.hasAsyncWork && warm.pooledSystems() == nil && warm.driver.Idle()
+	stateless := !closed && s.autoscalingTime == 0 && !s.hasAsyncWork && warm.pooledSystems() == nil && warm.driver.Idle()
 	keepWarmUp := chosenByUser || !stateless || warm.world.Engine.Processed() < worthwhile
 	if keepWarmUp {
 		return nil
 	}
 	var slowest time.Duration
 	now := warm.world.Engine.Now()
-	err := warm.each(0, now, func(o *operation) { slowest = max(slowest, min(o.At, now).Sub(o.sent)) })
+	err := warm.eachOperation(sim.Start, now, func(o *operation) { slowest = max(slowest, min(o.At, now).Sub(o.sent)) })
 	lead := (margin * slowest).Truncate(grain) + grain
 	if err != nil || lead >= s.crashAt {
 		return err
@@ -105,13 +117,13 @@ func (s *Study) delayLoads(warm *trackedWorld) error {
 // remembersBeyond reports whether requests still change the state of a system after the given initial part
 // of the warm-up, for example by filling the window of a circuit breaker.
 func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
-	w := s.newWorld(*s.stage, 0)
+	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
 	for at := first; at < s.crashAt; at *= 2 {
-		if err := w.reach(sim.Time(at)); err != nil {
+		if err := w.advanceTo(sim.Time(at)); err != nil {
 			return false, err
 		}
-		if o := judge.Look(w.world, 0); o.InStep > 0 || o.Pending(judge.Silent, judge.Counting, judge.Warming).Cause != judge.Settled {
+		if o := judge.Look(w.world, sim.Start); o.InStep > 0 || o.Pending(judge.Silent, judge.Counting, judge.Warming).Cause != judge.Settled {
 			return true, nil
 		}
 	}
@@ -140,7 +152,7 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 		s.horizon = max(s.horizon, enough)
 	} else {
 		unseen = "some request types of workload " + strconv.Quote(rarest.load) + " are too rare to appear in a run"
-		s.remark(caveat.RareRequests, []string{rarest.load})
+		s.addCaveat(caveat.RareRequests, []string{rarest.load})
 	}
 	s.gracePeriod = max(time.Minute, 2*s.horizon, graceDeadlines*s.deadline, turns)
 	return unseen
@@ -151,10 +163,10 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 // until the first ones finish. It returns the baseline's work after that time.
 func (s *Study) awaitSteadyBaseline() (flows, error) {
 	w := s.baselines[0]
-	for at := s.crashAt - s.scaling; ; at *= 2 {
+	for at := s.crashAt - s.autoscalingTime; ; at *= 2 {
 		early, _ := w.flows(w.began.Add(at/2), w.began.Add(at))
 		late, err := w.flows(w.began.Add(at), w.began.Add(at+max(at, s.horizon)))
-		warmsUp := func(l experiments.Load) bool { return early.sum(l.Name).excess(late.sum(l.Name)) > 0 }
+		warmsUp := func(l experiments.Load) bool { return early.sum(l.Name).excessErrors(late.sum(l.Name)) > 0 }
 		improves := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon
 		grows := false
 		for _, f := range late.all { // in any order
@@ -166,7 +178,7 @@ func (s *Study) awaitSteadyBaseline() (flows, error) {
 			return late, err
 		}
 		if !improves && !grows {
-			s.crashAt = s.scaling + at
+			s.crashAt = s.autoscalingTime + at
 			return late, nil
 		}
 	}
@@ -184,11 +196,11 @@ func (s *Study) awaitWorstInstant() error {
 	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.deadline); !possible {
 		return nil
 	}
-	w := s.newWorld(*s.stage, 0)
+	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
 	worst, end := harmful, s.crashAt+min(looks*grain, s.usualLength/partOfRun)
 	for at := s.crashAt; at < end && worst < 1; at += grain {
-		if err := w.reach(sim.Time(at)); err != nil {
+		if err := w.advanceTo(sim.Time(at)); err != nil {
 			return err
 		}
 		if stake, _ := trial.HalfOpenStake(w.world, s.deadline); stake > worst {
@@ -205,7 +217,7 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 	if s.bench, err = trial.NewBench(s.stage, trial.Options{Seed: s.Seed, Watch: s.Watch, Interrupted: s.Interrupted}); err != nil {
 		return err
 	}
-	if s.scaling, err = s.bench.Scaling(); err != nil {
+	if s.autoscalingTime, err = s.bench.Scaling(); err != nil {
 		return err
 	}
 	if r.Why, err = s.warmUp(); err != nil {
@@ -219,7 +231,7 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 	// If deadlines are long, or closed-loop clients each wait for theirs, runs are long only because
 	// requests are slow to fail. A baseline in steady state need not be simulated for as long.
 	closed := s.deadline > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })
-	slowToFail := deadlinesPerRun*s.deadline > s.usualLength || closed && work.sum("").served() >= largeSample
+	slowToFail := deadlinesPerRun*s.deadline > s.usualLength || closed && work.sum(allWorkloads).served() >= largeSample
 	s.baselineEnd = sim.Never
 	if slowToFail && s.Watch == 0 {
 		s.baselineEnd = sim.Time(s.crashAt + s.horizon + min(s.deadline, s.horizon))
@@ -229,7 +241,7 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 		return err
 	}
 	sent, answered := answers.requests()
-	r.At, r.Horizon, r.Baseline = seconds(s.crashAt), seconds(s.horizon), share(answered/sent, 0)
+	r.At, r.Horizon, r.Baseline = seconds(s.crashAt), seconds(s.horizon), roundShare(answered/sent)
 	for _, p := range work.classes {
 		if why := whyUnusable(QuoteAffected(nameClasses(work.classes, []requestClass{p})[0]), work.of(p)); why != "" {
 			r.Why = why
@@ -240,7 +252,7 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 	}
 	for _, l := range s.stage.Loads {
 		if t := answers[l.Name]; len(answers) > 1 && t.sent > 0 {
-			r.Baselines = append(r.Baselines, LoadYield{l.Name, share(t.answered/t.sent, 0)})
+			r.Baselines = append(r.Baselines, LoadYield{l.Name, roundShare(t.answered / t.sent)})
 		}
 		if work.sum(l.Name).offered() == 0 {
 			r.Why = cmp.Or(r.Why, "workload "+strconv.Quote(l.Name)+" sent no request in "+sim.FormatDuration(s.horizon))
@@ -249,9 +261,9 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 	if s.classes == nil {
 		return nil
 	}
-	w := s.newWorld(*s.stage, 0)
+	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
-	if err := w.reach(sim.Time(s.crashAt)); err != nil {
+	if err := w.advanceTo(sim.Time(s.crashAt)); err != nil {
 		return err
 	}
 	r.Why = cmp.Or(r.Why, s.listLosses(w.world))

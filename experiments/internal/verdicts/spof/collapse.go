@@ -9,6 +9,15 @@ import (
 	"nines/sim"
 )
 
+// This file runs stress tests, which pause each bottleneck and empty the caches to see whether the
+// system recovers. In package trial, Provoke runs such a test, and a Provocation is its result.
+// Outcomes above Recovers are collapses, Unprovoked means not tested, and WhileShort means while pods
+// are missing. Stalls carries results from one test to the next; its method Healthy gives the starting
+// point for a test after a failure.
+//
+// A Loss is the permanent failure of one machine, system, site or region. A soak test is a long run at
+// the full load, to see whether chance alone triggers the collapse.
+
 // Collapse is a metastable failure: an overload that a stress test triggered and that did not end on its
 // own. That alone is not a single point of failure.
 type Collapse struct {
@@ -37,7 +46,7 @@ func (l *Loss) Fragile() bool { return l.Collapse != nil && l.Outcome != Stops }
 // stressHealthy stress-tests the fault-free system. Later stress tests use the result to pause only the
 // systems that a failure has hit or made busier.
 func (s *Study) stressHealthy() (trial.Stalls, error) {
-	w := s.newWorld(*s.stage, 0)
+	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
 	if err := cmp.Or(w.driver.Begin(sim.Time(s.crashAt)), w.driver.Advance(sim.Time(s.crashAt+s.horizon))); err != nil {
 		return trial.Stalls{}, err
@@ -54,13 +63,13 @@ func (p *pairedRun) stress() (trial.Provocation, error) {
 	if p.eventRate*deadlines*p.deadline.Seconds() > float64(p.stressEventsMax()) {
 		return trial.Provocation{}, nil
 	}
-	healthy, err := p.healthy()
+	healthy, err := p.baselineStress()
 	if err != nil {
 		return trial.Provocation{}, err
 	}
 	stalls, complete := healthy.Healthy(), true
-	if p.wasShort {
-		w := p.newWorldFrom(p.loss.layout(), p.without(p.loss), 0)
+	if p.podsWereMissing {
+		w := p.newWorldFrom(p.loss.layout(), p.stageWithCrash(p.loss), firstRun)
 		if err = w.driver.Begin(sim.Time(p.crashAt)); err == nil {
 			stalls, complete, err = p.stressWithinLimit(w, w.driver.ProvokeWhileShort, stalls)
 		}
@@ -73,7 +82,7 @@ func (p *pairedRun) stress() (trial.Provocation, error) {
 }
 
 // stressEventsMax returns the event limit of one stress test: half that of a run.
-func (s *Study) stressEventsMax() uint64 { return s.shareOf(studyMax) / 2 }
+func (s *Study) stressEventsMax() uint64 { return s.eventsPerRun(studyEventsMax) / 2 }
 
 // stressWithinLimit runs a stress test within the event limit. If it hits the limit, complete is false and its
 // findings are discarded, but a collapse found earlier is kept.
@@ -81,7 +90,7 @@ func (s *Study) stressWithinLimit(w *trackedWorld, stress func(trial.Stalls) (tr
 	w.eventsMax = w.world.Engine.Processed() + s.stressEventsMax()
 	stalls, err = stress(earlier)
 	_, hitEngineLimit := errors.AsType[*sim.LimitError](err)
-	hitOwnLimit := errors.Is(err, sim.ErrInterrupted) && w.spent()
+	hitOwnLimit := errors.Is(err, sim.ErrInterrupted) && w.overEventLimit()
 	if hitEngineLimit || hitOwnLimit {
 		if earlier.Outcome > trial.Recovers {
 			return earlier, false, nil
@@ -96,16 +105,16 @@ func (s *Study) stressWithinLimit(w *trackedWorld, stress func(trial.Stalls) (tr
 func (s *Study) noteCollapses() error {
 	var fragile []*Loss
 	for _, l := range s.losses {
-		if l.Runs == 0 || l.trials[0].stressResult == nil {
+		if l.Runs == 0 || l.samples[0].stressResult == nil {
 			continue
 		}
-		found := *l.trials[0].stressResult
+		found := *l.samples[0].stressResult
 		l.Collapse, l.Unprovoked = collapseOf(found), found.Outcome == trial.Unprovoked
 		if l.Fragile() {
 			fragile = append(fragile, l)
 		}
 		if !l.Unprovoked {
-			healthy, _ := s.healthy() // cached; an error would already have failed the run
+			healthy, _ := s.baselineStress() // cached; an error would already have failed the run
 			s.baseResult.Collapse = collapseOf(healthy.Provocation)
 		}
 	}

@@ -15,6 +15,11 @@ import (
 	"nines/sim"
 )
 
+// This file covers failures that take down all pods of a deployment. Pods do not move back after an
+// outage, so successive outages can concentrate (gather) them on one node or site. A Loss is the
+// permanent failure of one machine, system, site or region. It is Single if it is that of a machine or
+// site. An Elastic system has Spares: empty slots in which pods can start.
+
 // Gathered describes the history before a failure: earlier outages, since repaired, have moved all pods of
 // some deployments to its target, or more than an even share of them.
 type Gathered struct {
@@ -35,7 +40,7 @@ func (s *Study) listGatherings(w *experiments.World) {
 			continue
 		}
 		l.System, _, _ = strings.Cut(g.On, ".")
-		l.Sort, l.peers = Machine, len(w.System(l.System).Members())
+		l.Sort, l.systemSize = Machine, len(w.System(l.System).Members())
 		s.losses = append(s.losses, l)
 	}
 }
@@ -84,7 +89,7 @@ func losesAllPods(w *experiments.World, system experiments.Instance, lost []node
 // They are not single points of failure, but deserve a warning.
 func (r *Result) PodLosses() (found []*Loss) {
 	for _, l := range r.Losses {
-		if l.AllPodsOf != nil && l.Outcome.survives() {
+		if l.AllPodsOf != nil && l.Outcome.avoidsOutage() {
 			found = append(found, l)
 		}
 	}

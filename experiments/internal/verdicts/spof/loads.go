@@ -9,6 +9,13 @@ import (
 	"nines/sim/words"
 )
 
+// This file measures the impact of a failure on each workload, against a fault-free baseline. A Loss
+// is the permanent failure of one machine, system, site or region. A sample is the result of one of
+// its runs, and Harm is the share of requests lost. The horizon is the window after the crash in which
+// lost requests are counted. A request is answered if it succeeds within its deadline, and served if
+// its asynchronous work completes too. The outcome Degrades means that some requests keep failing.
+// Loss.Along lists the workloads at the failed site, which are excluded.
+
 // A temporary outage is not a single point of failure, but it gets a warning if at least this share of
 // the requests fails and recovery takes at least this long.
 const (
@@ -84,9 +91,9 @@ type cost struct{ lost, served float64 }
 
 func (c cost) plus(other cost) cost { return cost{c.lost + other.lost, c.served + other.served} }
 
-// account records in t how many requests each workload lost. The run must have ended.
-func (p *pairedRun) account(t *sample) {
-	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.pooledSystems() != nil)
+// recordImpact records in t how many requests each workload lost. The run must have ended.
+func (p *pairedRun) recordImpact(t *sample) {
+	barelyHarmless := t.Outcome == Harmless && (p.verdict.slowerThanBaseline || p.run.pooledSystems() != nil)
 	nearlyStopped := t.Outcome == Degrades && t.Failing > nearOutageShare
 	t.uncertain = barelyHarmless || nearlyStopped
 	runs, baselines := p.tallies(0, p.horizon)
@@ -103,19 +110,19 @@ func (p *pairedRun) account(t *sample) {
 		t.loads = append(t.loads, c)
 	}
 	if t.Outcome == Harmless || t.Outcome == Degrades {
-		p.accountRecovery(t)
+		p.recordRecovery(t)
 	}
 }
 
 // endsWell reports whether a workload is known to be served normally at the end of the run.
 func (p *pairedRun) endsWell(t *sample, load string) bool {
-	return t.Outcome == Harmless || t.Outcome == Degrades && !slices.Contains(p.seen.failingLoads, load)
+	return t.Outcome == Harmless || t.Outcome == Degrades && !slices.Contains(p.verdict.failingLoads, load)
 }
 
-// accountRecovery records the recovery time of each workload that had significantly more errors than the
+// recordRecovery records the recovery time of each workload that had significantly more errors than the
 // baseline. If there is such a workload, the outcome Harmless becomes Recovers. Otherwise it prepares
 // t.ifSignificant, in case several runs together show an impact.
-func (p *pairedRun) accountRecovery(t *sample) {
+func (p *pairedRun) recordRecovery(t *sample) {
 	runs, baselines := p.tallies(0, p.length())
 	var certain, possible []stats.Number // times of recovery
 	for i := range t.loads {
@@ -123,7 +130,7 @@ func (p *pairedRun) accountRecovery(t *sample) {
 		run, baseline := runs[c.load], baselines[c.load]
 		recovered := seconds(run.recovered(baseline).Sub(sim.Time(p.crashAt)))
 		possible = append(possible, recovered)
-		if p.endsWell(t, c.load) && run.excess(baseline.count) > 0 {
+		if p.endsWell(t, c.load) && run.excessErrors(baseline.count) > 0 {
 			c.recovered, certain = recovered, append(certain, recovered)
 		}
 	}
@@ -140,7 +147,7 @@ func (p *pairedRun) accountRecovery(t *sample) {
 	// The run and its baseline use common random numbers, so their error counts in the last third can be
 	// compared directly. That reveals differences too small for a test on error rates.
 	runs, baselines = p.tallies(p.length()-p.length()/3, p.length())
-	stillFails := func(c loadCost) bool { return runs[c.load].failed() > baselines[c.load].failed()+strayMost }
+	stillFails := func(c loadCost) bool { return runs[c.load].failed() > baselines[c.load].failed()+strayErrorsMax }
 	if slices.ContainsFunc(t.loads, stillFails) {
 		t.ifSignificant.Outcome, t.ifSignificant.Why = Undecided, "more requests fail than in the fault-free baseline, but the baseline has too many errors to tell for how long"
 	}
@@ -148,8 +155,8 @@ func (p *pairedRun) accountRecovery(t *sample) {
 
 // harmTo estimates the combined impact on the given workloads from all runs of the failure.
 func (l *Loss) harmTo(loads ...string) (h LoadHarm) {
-	answers, work := make([]cost, len(l.trials)), make([]cost, len(l.trials))
-	for i, t := range l.trials {
+	answers, work := make([]cost, len(l.samples)), make([]cost, len(l.samples))
+	for i, t := range l.samples {
 		for _, c := range t.loads {
 			if slices.Contains(loads, c.load) {
 				answers[i], work[i] = answers[i].plus(c.answers), work[i].plus(c.work)
@@ -157,8 +164,8 @@ func (l *Loss) harmTo(loads ...string) (h LoadHarm) {
 			}
 		}
 	}
-	h.Harm = pool(answers)
-	if unfulfilled := pool(work); unfulfilled.Value > h.Harm.Value {
+	h.Harm = pooledHarm(answers)
+	if unfulfilled := pooledHarm(work); unfulfilled.Value > h.Harm.Value {
 		h.Unfulfilled = &unfulfilled
 	}
 	return h

@@ -9,6 +9,13 @@ import (
 	"nines/sim"
 )
 
+// This file sets the load of a run after its crash. The driver advances the simulation: Advance at the
+// full load, Stride and Outage with only a few requests (probes), which are expected to succeed and to
+// fail, respectively. Thins reports whether the load may be reduced at all, and RealSince since when
+// it has been full. A Prospect is the systems' forecast of what can still change, and its Cycle is the
+// period of any repeating behaviour. The horizon is the window after the crash in which lost requests
+// are counted. Loss.Along lists the workloads at the failed site, which are excluded.
+
 // To save events, a run waits for timers at a reduced load, as long as all requests have the same
 // result: all succeed, or all fail because a whole system is down. A partial error rate is never
 // measured at a reduced load. If a later request has a different result, the run is repeated with the
@@ -33,9 +40,9 @@ type loadReduction struct {
 	outage      bool     // all requests have failed since; otherwise all have succeeded
 }
 
-// latest returns the time by which the run must end. Waiting at a reduced load is cheap, so it may extend
+// latestEnd returns the time by which the run must end. Waiting at a reduced load is cheap, so it may extend
 // the run, provided that the simulation limit covers a typical failover at the full load.
-func (p *pairedRun) latest() sim.Time {
+func (p *pairedRun) latestEnd() sim.Time {
 	const failover, reducedMax = time.Minute, time.Hour
 	if p.run.driver.Thins() && p.maxLength >= failover {
 		return sim.Time(p.crashAt + max(p.maxLength, reducedMax))
@@ -73,7 +80,7 @@ func (p *pairedRun) advance(to sim.Time) error {
 	case outage:
 		err = d.Outage(to)
 	case onlyTimersLeft && p.isErrorFree():
-		err = d.Stride(min(p.timers, p.latest()))
+		err = d.Stride(min(p.timers, p.latestEnd()))
 	case onlyTimersLeft:
 		const looks = 10 // step by a tenth of the elapsed time, to notice soon when the errors end
 		err = d.Advance(min(to, began.Add(max(time.Second, p.length()/looks))))
@@ -89,13 +96,13 @@ func (p *pairedRun) advance(to sim.Time) error {
 
 // isOutage reports whether the crash took down a whole system and no request has succeeded since.
 func (p *pairedRun) isOutage() bool {
-	wholeSystemDown := p.loss.Sort == System || p.loss.alone() || p.loss.takesSystem
+	wholeSystemDown := p.loss.Sort == System || p.loss.isSoleMachine() || p.loss.takesWholeSystem
 	if !wholeSystemDown {
 		return false
 	}
 	seen := p.sentSince(p.run, sim.Time(p.crashAt))
-	const ended = failedLeast / 4 // the rest may be in flight; if one succeeds, the run is repeated
-	return seen.answered == 0 && seen.sent >= failedLeast && seen.troubled >= ended
+	const ended = outageErrorsMin / 4 // the rest may be in flight; if one succeeds, the run is repeated
+	return seen.answered == 0 && seen.sent >= outageErrorsMin && seen.failedOrOverdue >= ended
 }
 
 // isErrorFree reports whether no request has failed or been overdue recently, and none at all in the baseline.
@@ -103,8 +110,8 @@ func (p *pairedRun) isErrorFree() bool {
 	if p.reducedFrom > 0 {
 		return !p.outage
 	}
-	lately := p.now() - sim.Time(p.overdue()+p.recent())
-	return p.sentSince(p.run, lately).troubled == 0 && p.sentSince(p.baseline, sim.Time(p.crashAt)).troubled == 0
+	lately := p.now() - sim.Time(p.overdue()+p.recentSpan())
+	return p.sentSince(p.run, lately).failedOrOverdue == 0 && p.sentSince(p.baseline, sim.Time(p.crashAt)).failedOrOverdue == 0
 }
 
 // checked passes on the error of a simulation step. It returns errNeedsFullLoad if a request has
@@ -114,7 +121,7 @@ func (p *pairedRun) checked(err error) error {
 		return err
 	}
 	outageEnded := p.outage && p.sentSince(p.run, sim.Time(p.crashAt)).answered > 0
-	errorsBegan := !p.outage && p.sentSince(p.run, p.reducedFrom).troubled > 0
+	errorsBegan := !p.outage && p.sentSince(p.run, p.reducedFrom).failedOrOverdue > 0
 	if outageEnded || errorsBegan {
 		return errNeedsFullLoad
 	}
@@ -129,16 +136,16 @@ func (s *Study) overdue() time.Duration {
 
 // requestCounts counts the requests that were sent, that succeeded within the deadline, and that failed or are
 // overdue.
-type requestCounts struct{ sent, answered, troubled int }
+type requestCounts struct{ sent, answered, failedOrOverdue int }
 
 // sentSince counts the requests that w has sent since the given time, except those from the failed site.
 // An error is stored in p.err.
 func (p *pairedRun) sentSince(w *trackedWorld, from sim.Time) (c requestCounts) {
 	known := p.now()
-	if w.shared {
+	if w.isBaseline {
 		known = min(known, p.baselineEnd)
 	}
-	err := w.each(from, known, func(o *operation) {
+	err := w.eachOperation(from, known, func(o *operation) {
 		if slices.Contains(p.loss.Along, o.load) {
 			return
 		}
@@ -148,7 +155,7 @@ func (p *pairedRun) sentSince(w *trackedWorld, from sim.Time) (c requestCounts) 
 		}
 		isOverdue := o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue()
 		if o.Fate.Harm() || isOverdue {
-			c.troubled++
+			c.failedOrOverdue++
 		}
 	})
 	if p.err == nil {

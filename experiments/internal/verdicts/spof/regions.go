@@ -8,6 +8,10 @@ import (
 	"nines/nodes"
 )
 
+// This file lists the failures of sites and regions (places). A Loss is the permanent failure of one
+// machine, system, site or region. Its Along lists the workloads that fail with it, and its stores the
+// systems that may lose data. The stage is the scenario without its faults, under a constant load.
+
 // region is a group of sites that can be lost together.
 type region struct {
 	name   string
@@ -54,16 +58,16 @@ func (s *Study) listPlaces(w *experiments.World, inhabited []string) {
 // addPlace adds the failure of a site, or of the sites of a region. Clients located there fail with it, so
 // their requests are excluded.
 func (s *Study) addPlace(w *experiments.World, l *Loss, sites ...string) {
-	l.peers, l.stores = 1, s.storesOn(w.Cluster.All())
+	l.systemSize, l.stores = 1, s.storesOn(w.Cluster.All())
 	elsewhere := func(id nodes.ID) bool { return !slices.Contains(sites, w.Cluster.Node(id).Site()) }
-	l.takesSystem = slices.ContainsFunc(w.Systems, func(b experiments.Built) bool { return !slices.ContainsFunc(b.Instance.Members(), elsewhere) })
+	l.takesWholeSystem = slices.ContainsFunc(w.Systems, func(b experiments.Built) bool { return !slices.ContainsFunc(b.Instance.Members(), elsewhere) })
 	for _, load := range s.stage.Loads {
 		if slices.Contains(sites, load.Site) {
 			l.Along = append(l.Along, load.Name)
 		}
 	}
 	if s.evaluatedLoads(l) == nil {
-		l.Outcome, l.Harm.High = Unjudged, 1
+		l.Outcome, l.Harm.High = Unjudged, 1 // no workload is left to evaluate, so the impact may be up to 100%
 	}
 	s.losses = append(s.losses, l)
 }

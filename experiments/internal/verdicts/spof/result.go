@@ -9,6 +9,11 @@ import (
 	"nines/experiments/stats"
 )
 
+// This file defines and ranks the results of a search for single points of failure. The baseline is a
+// fault-free run, and a sample is the result of one run with a failure. A failure is Fragile if a
+// stress test after it caused an overload collapse. It is erratic if chance may later trip a health
+// check or circuit breaker.
+
 // Sort is the scope of a failure.
 type Sort string
 
@@ -38,11 +43,11 @@ var Outcomes = []Outcome{Unjudged, Harmless, Recovers, Degrades, Undecided, Stop
 
 func (o Outcome) rank() int { return slices.Index(Outcomes, o) }
 
-// isWell reports whether all workloads are served normally in the end.
-func (o Outcome) isWell() bool { return o == Harmless || o == Recovers }
+// endsHealthy reports whether all workloads are served normally in the end.
+func (o Outcome) endsHealthy() bool { return o == Harmless || o == Recovers }
 
-// survives reports whether a lasting outage has been ruled out.
-func (o Outcome) survives() bool { return o.isWell() || o == Degrades }
+// avoidsOutage reports whether a lasting outage has been ruled out.
+func (o Outcome) avoidsOutage() bool { return o.endsHealthy() || o == Degrades }
 
 // Fate is the outcome of a failure, with its evidence. Times are in seconds since the crash.
 type Fate struct {
@@ -94,19 +99,21 @@ type Loss struct {
 
 	DefaultBalancer bool `json:"defaultBalancer,omitempty"` // it is a load balancer that the scenario has not placed
 
-	soleBalancer bool     // the target is the only load balancer of its system
-	takesSystem  bool     // the site or region has all machines of some system
-	effort       effort   // settings for further runs
-	peers        int      // machines in its system; failures with fewer are simulated first
-	stores       []string // the systems that may lose data with it
-	trials       []sample // one per finished run
+	soleBalancer     bool     // the target is the only load balancer of its system
+	takesWholeSystem bool     // the site or region has all machines of some system
+	effort           effort   // settings for further runs
+	systemSize       int      // machines in its system; failures with fewer are simulated first
+	stores           []string // the systems that may lose data with it
+	samples          []sample // one per finished run
 }
 
 // Single tells whether the loss is that of one machine or site.
 func (l *Loss) Single() bool { return l.Sort == Machine || l.Sort == Site }
 
-// alone tells whether the loss is that of the only machine of a system, or of its only balancer.
-func (l *Loss) alone() bool { return l.Sort == Machine && (l.peers == 1 || l.soleBalancer) }
+// isSoleMachine tells whether the loss is that of the only machine of a system, or of its only balancer.
+func (l *Loss) isSoleMachine() bool {
+	return l.Sort == Machine && (l.systemSize == 1 || l.soleBalancer)
+}
 
 // Cost returns the impact on the worst-affected workload.
 func (l *Loss) Cost() Harm { return l.WorstLoad().Cost() }
@@ -150,7 +157,7 @@ type Result struct {
 	Caveats caveat.List `json:"rankedCaveats,omitempty"` // Remarks and Differences as values
 }
 
-// SurvivesAll tells whether the scenario, as it is written, has survived each single loss.
+// SurvivesAll tells whether the scenario, as it is written, has survived the failure of each machine and site.
 func (r *Result) SurvivesAll() bool { return r.Status == None || r.Withheld }
 
 // Singles returns the machine and site failures with the given outcome.
@@ -187,15 +194,15 @@ func (r *Result) StrictStatus() Status {
 // sumUp recomputes the results of a failure from its runs, of which there must be at least one. The
 // outcome is that of the worst run; the impact is estimated from all runs.
 func (s *Study) sumUp(l *Loss) {
-	l.Fate, l.Runs, l.Showing = l.trials[0].Fate, int64(len(l.trials)), 0
-	for _, t := range l.trials {
+	l.Fate, l.Runs, l.Showing = l.samples[0].Fate, int64(len(l.samples)), 0
+	for _, t := range l.samples {
 		l.LostWrites = max(l.LostWrites, t.lostWrites)
 		isWorse := cmp.Or(t.Outcome.rank()-l.Outcome.rank(), cmp.Compare(t.Recovered, l.Recovered)) > 0
 		if isWorse {
 			l.Fate = t.Fate
 		}
 	}
-	for _, t := range l.trials {
+	for _, t := range l.samples {
 		if t.Outcome == l.Outcome {
 			l.Showing++
 		}
@@ -213,23 +220,26 @@ func (s *Study) sumUp(l *Loss) {
 	isHarmed := func(h LoadHarm) bool { return h.Cost().Low > 0 }
 	significant := isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)
 	if l.Outcome == Harmless && significant {
-		l.Fate = l.trials[0].ifSignificant
+		l.Fate = l.samples[0].ifSignificant
 	}
-	l.MayFlap = l.Outcome.isWell() && l.isErratic()
+	l.MayFlap = l.Outcome.endsHealthy() && l.isErratic()
 }
 
-// pool estimates the share of requests lost from one cost per run.
-func pool(costs []cost) Harm {
+// pooledHarm estimates the share of requests lost from one cost per run.
+func pooledHarm(costs []cost) Harm {
 	var lost, served []float64
 	for _, c := range costs {
 		lost, served = append(lost, c.lost), append(served, c.served)
 	}
 	i := stats.RatioOfSums(lost, served, stats.Confidence)
-	return Harm{share(i.Value, 0), share(i.Low, 0), share(i.High, 1)}
+	return Harm{roundShare(i.Value), roundShare(i.Low), roundShareOr(i.High, 1)}
 }
 
-// share clamps a value to [0, 1] and rounds it for output. NaN becomes unknown.
-func share(value, unknown float64) stats.Number {
+// roundShare is roundShareOr with 0 for NaN.
+func roundShare(value float64) stats.Number { return roundShareOr(value, 0) }
+
+// roundShareOr clamps a value to [0, 1] and rounds it for output. NaN becomes unknown.
+func roundShareOr(value, unknown float64) stats.Number {
 	if math.IsNaN(value) {
 		value = unknown
 	}

@@ -10,7 +10,14 @@ import (
 	"nines/sim"
 )
 
-// Flapping returns the losses that MayFlap.
+// This file runs soak tests: long runs at the full load, which show whether chance alone triggers an
+// outage. A Loss is the permanent failure of one machine, system, site or region. A sample is the
+// result of one of its runs, and Watched is how long it was observed. It is Fragile if a stress test
+// after it caused an overload collapse. Outcomes rank from best to worst; Degrades means that some
+// requests keep failing.
+
+// Flapping returns the failures after which a health check or circuit breaker may trip by chance, and
+// cause intermittent outages.
 func (r *Result) Flapping() []*Loss {
 	return slices.DeleteFunc(slices.Clone(r.Losses), func(l *Loss) bool { return !l.MayFlap })
 }
@@ -23,7 +30,7 @@ func (s *Study) soakFragile(losses []*Loss) error {
 		if l.Collapse.UntilReplaced {
 			soakTime = 0
 		}
-		if soakTime > 0 || l.trials[0].reducedLoad {
+		if soakTime > 0 || l.samples[0].reducedLoad {
 			_, err = s.rerunAtFullLoad(l, effort{soakTime: soakTime})
 		}
 		return err
@@ -33,7 +40,7 @@ func (s *Study) soakFragile(losses []*Loss) error {
 // isErratic reports whether some run found that random events, such as a failed liveness probe, may
 // trigger later outages.
 func (l *Loss) isErratic() bool {
-	return l.Sort != System && l.Outcome.survives() && slices.ContainsFunc(l.trials, func(t sample) bool { return t.erratic })
+	return l.Sort != System && l.Outcome.avoidsOutage() && slices.ContainsFunc(l.samples, func(t sample) bool { return t.erratic })
 }
 
 // soakFlapping soak-tests the erratic failures. A short run either misses their intermittent outages or
@@ -47,7 +54,7 @@ func (s *Study) soakFlapping() error {
 		t, err := s.rerunAtFullLoad(l, effort{soakTime: soakTime, flaps: true})
 		if t.Outcome == Degrades {
 			l.Fate = t.Fate
-		} else if quiet := t.Outcome.isWell() && t.Recovered <= l.Watched && !t.erratic; quiet {
+		} else if quiet := t.Outcome.endsHealthy() && t.Recovered <= l.Watched && !t.erratic; quiet {
 			l.MayFlap = false
 		}
 		return err
@@ -62,7 +69,7 @@ func (s *Study) soakEach(losses []*Loss, test func(l *Loss, soakTime time.Durati
 		toJudge   = 4 // leaves three quarters of the longest run to confirm a late collapse
 	)
 	var soakTime time.Duration
-	if events := studyCareful / max(sharesMin, len(losses)); s.Watch == 0 {
+	if events := studyEventsCareful / max(sharesMin, len(losses)); s.Watch == 0 {
 		soakTime = min(s.maxLength/toJudge, fromSeconds(float64(events)/s.eventRate))
 	}
 	defer rank(s.losses)
@@ -73,15 +80,15 @@ func (s *Study) soakEach(losses []*Loss, test func(l *Loss, soakTime time.Durati
 // first if it is more informative.
 func (s *Study) rerunAtFullLoad(l *Loss, settings effort) (sample, error) {
 	settings.fullLoadFor = experiments.Endless
-	t, err := s.try(l, 0, nil, settings)
+	t, err := s.runFailure(l, firstRun, nil, settings)
 	if err != nil {
 		return t, fmt.Errorf("simulating the failure of %s, seed %d: %w", l.Target, s.Seed, err)
 	}
 	// A soak test counts only if it finds lasting errors: its stray errors would look like a slow recovery.
 	tellsMore := settings.soakTime == 0 || t.Outcome.rank() > max(Recovers.rank(), l.Outcome.rank())
-	replacesFirst := t.down || t.Outcome != Undecided && tellsMore
+	replacesFirst := t.endedFailing || t.Outcome != Undecided && tellsMore
 	if replacesFirst {
-		l.trials[0], l.effort = t, settings
+		l.samples[0], l.effort = t, settings
 		s.sumUp(l)
 	}
 	return t, nil
@@ -89,6 +96,6 @@ func (s *Study) rerunAtFullLoad(l *Loss, settings effort) (sample, error) {
 
 // isDown tells whether most requests have failed in the last tenth of the run.
 func (p *pairedRun) isDown() bool {
-	seen := p.sentSince(p.run, p.now()-sim.Time(p.deadline+p.recent()))
-	return seen.troubled > seen.answered
+	seen := p.sentSince(p.run, p.now()-sim.Time(p.deadline+p.recentSpan()))
+	return seen.failedOrOverdue > seen.answered
 }

@@ -21,6 +21,13 @@ import (
 	"nines/sim/words"
 )
 
+// This file prepares the scenario of a study, and lists the failures to simulate. The stage is the
+// scenario without its faults, under a constant load. A Loss is the permanent failure of one machine,
+// system, site or region. The horizon is the window after the crash in which lost requests are
+// counted. A World is a simulation in progress, and its Groups are the workloads' clients. A node may
+// be a process on another node, its Host; Tenants are what runs on a machine. A Scheduled system runs
+// as pods on a node pool.
+
 // FaultName is the name of the crash in the scenario that reproduces a failure.
 const FaultName = "loss"
 
@@ -67,11 +74,11 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	if len(scripts)+len(floods) == len(variant.Loads) {
 		return errors.New("spof measures how failures affect requests, but the scenario has no open-loop or closed-loop workload: add one under `load`, for example with `open: 50/s`")
 	}
-	s.remark(caveat.FaultsLeftOut, faults)
-	s.remark(caveat.PinnedClients, pinned)
-	s.remark(caveat.ScriptsLeftOut, scripts)
-	s.remark(caveat.FloodsLeftOut, floods)
-	s.remark(caveat.ConstantLoad, timed)
+	s.addCaveat(caveat.FaultsLeftOut, faults)
+	s.addCaveat(caveat.PinnedClients, pinned)
+	s.addCaveat(caveat.ScriptsLeftOut, scripts)
+	s.addCaveat(caveat.FloodsLeftOut, floods)
+	s.addCaveat(caveat.ConstantLoad, timed)
 	if s.file, err = decode.Design(file, variant.Name, changes, nil, s.Registry); err != nil {
 		return err
 	}
@@ -83,13 +90,13 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 		stage.Loads[i].To = sim.Never
 		s.deadline = max(s.deadline, stage.Loads[i].Deadline)
 	}
-	judge.Follow(&stage)
+	judge.Follow(&stage) // track each operation to the end of its asynchronous work
 	s.stage, s.hasAsyncWork = &stage, judge.Defers(&stage)
 	return nil
 }
 
-// remark records a caveat about the given names, if there are any.
-func (s *Study) remark(code caveat.Code, names []string) {
+// addCaveat records a caveat about the given names, if there are any.
+func (s *Study) addCaveat(code caveat.Code, names []string) {
 	s.remarks = s.remarks.With(caveat.Of(code, names)...)
 }
 
@@ -118,13 +125,13 @@ func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 	for i := range stage.Loads {
 		stage.Loads[i].To = stage.Window.To
 	}
-	stage.Cap = experiments.GatheredMax // the picture counts the calls
-	if s.scaling == 0 && l.Gathered == nil {
+	stage.Cap = experiments.GatheredMax              // keep every operation, however many, because the diagram counts calls
+	if s.autoscalingTime == 0 && l.Gathered == nil { // Gathered: earlier outages have moved the pods
 		return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
 	}
-	w := s.newWorldFrom(l.layout(), stage, 0)
+	w := s.newWorldFrom(l.layout(), stage, firstRun)
 	defer w.close()
-	if err := w.reach(stage.Window.To.Add(s.deadline)); err != nil {
+	if err := w.advanceTo(stage.Window.To.Add(s.deadline)); err != nil {
 		return nil, err
 	}
 	return w.world.Observe(), nil
@@ -152,7 +159,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	for _, system := range w.Systems {
 		if s.stage.Managed(system.Name) {
 			managed = append(managed, system.Name)
-			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
+			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, systemSize: math.MaxInt32})
 			continue
 		}
 		machines := len(system.Instance.Members())
@@ -162,7 +169,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			if s.isLostAsItsNode(w, system, group, needed) {
 				continue
 			}
-			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
+			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, systemSize: machines, stores: s.storesOn(chosen.Tenants())}
 			l.soleBalancer = group.Role == "balancer" && group.Size == 1
 			l.DefaultBalancer = group.Role == "balancer" && hasDefaultBalancers(system)
 			isSoleLeader := trial.Leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader")
@@ -186,11 +193,11 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		p := s.stage.System(system.Name)
 		hasOwnMachines := !p.Scheduled() && !s.stage.OnPool(p) // otherwise the failure of its node pool covers it
 		if machines > 1 && hasOwnMachines {
-			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
+			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, systemSize: math.MaxInt32})
 		}
 	}
-	s.remark(caveat.Managed, managed)
-	s.remark(caveat.NeverFails, spared)
+	s.addCaveat(caveat.Managed, managed)
+	s.addCaveat(caveat.NeverFails, spared)
 	s.listPlaces(w, sites)
 	s.noteAllPods(w)
 	s.listGatherings(w)
@@ -285,5 +292,5 @@ func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
 func (s *Study) hitsOne(w *experiments.World, target string) bool {
 	f := s.crash(target, 0)
 	f.Target.Each = true
-	return s.stage.Knows(target) && w.Turns(&f) == 1
+	return s.stage.Knows(target) && w.Turns(&f) == 1 // with Each, a fault takes one turn per machine
 }

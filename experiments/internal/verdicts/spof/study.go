@@ -19,6 +19,13 @@ import (
 	"nines/sim/words"
 )
 
+// This file schedules the runs of a study. A Loss is the permanent failure of one machine, system,
+// site or region. It is Single if it is that of a machine or site, and Fragile if a stress test after
+// it caused an overload collapse. Its Cost is the share of requests that the worst-affected workload
+// loses. A sample is the result of one run, and a baseline is the fault-free run with the same random
+// numbers. The outcome Stops is a lasting outage; Unjudged means that all clients fail with the site.
+// The stage is the scenario without its faults, under a constant load.
+
 // Options say how a study is run.
 type Options struct {
 	Registry     *experiments.Registry
@@ -46,12 +53,12 @@ const (
 	deadlinesPerRun = 12
 )
 
-// Simulation limits, in events, that the first runs of all failures share (see shareOf). A run
+// Simulation limits, in events, that the first runs of all failures share (see eventsPerRun). A run
 // continues for a safety margin after its outcome looks clear; the first two bound that margin.
 const (
-	studyCheap   = 2_000_000   // if the run looks healthy
-	studyCareful = 25_000_000  // if requests fail or slow down
-	studyMax     = 400_000_000 // a run that is still unclear is Undecided
+	studyEventsCheap   = 2_000_000   // if the run looks healthy
+	studyEventsCareful = 25_000_000  // if requests fail or slow down
+	studyEventsMax     = 400_000_000 // a run that is still unclear is Undecided
 )
 
 // Runs per failure, unless Options.Replications is set.
@@ -63,23 +70,23 @@ const (
 // Study is the search for single points of failure in one variant. Call Run only once.
 type Study struct {
 	Options
-	variant      *experiments.Scenario
-	file         *experiments.File     // the stage as a scenario file
-	stage        *experiments.Scenario // see setStage; its workloads never end
-	hasAsyncWork bool                  // the scenario has asynchronous work
-	remarks      caveat.List
-	bench        *trial.Bench
-	healthy      func() (trial.Stalls, error) // the cached result of stressHealthy
+	variant        *experiments.Scenario
+	file           *experiments.File     // the stage as a scenario file
+	stage          *experiments.Scenario // see setStage; its workloads never end
+	hasAsyncWork   bool                  // the scenario has asynchronous work
+	remarks        caveat.List
+	bench          *trial.Bench
+	baselineStress func() (trial.Stalls, error) // the cached result of stressHealthy
 
 	// These are fixed before the first failure is simulated, so parallel runs may read them.
-	deadline    time.Duration // the longest deadline of any workload
-	scaling     time.Duration // initial phase at a reduced load, in which autoscalers converge
-	crashAt     time.Duration // time of the crash
-	horizon     time.Duration // window after the crash in which lost requests are counted
-	jobTime     time.Duration // mean completion time of the slowest request class in the baseline
-	usualLength time.Duration // length of an affordable run
-	maxLength   time.Duration // longest run at the full load
-	gracePeriod time.Duration // how long errors must persist to count as lasting, if affordable
+	deadline        time.Duration // the longest deadline of any workload
+	autoscalingTime time.Duration // initial phase at a reduced load, in which autoscalers converge
+	crashAt         time.Duration // time of the crash
+	horizon         time.Duration // window after the crash in which lost requests are counted
+	jobTime         time.Duration // mean completion time of the slowest request class in the baseline
+	usualLength     time.Duration // length of an affordable run
+	maxLength       time.Duration // longest run at the full load
+	gracePeriod     time.Duration // how long errors must persist to count as lasting, if affordable
 
 	baselines      []*trackedWorld // indexed by run number
 	classes        []requestClass  // the request classes that are healthy in the baseline
@@ -94,7 +101,7 @@ type Study struct {
 // New prepares the study of a variant. Any error is a usage error, fit to be shown to the user.
 func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Study, error) {
 	s := &Study{Options: o, variant: variant}
-	s.healthy = sync.OnceValues(s.stressHealthy)
+	s.baselineStress = sync.OnceValues(s.stressHealthy)
 	if o.Registry.Fault("crash") == nil {
 		return nil, errors.New("spof needs the fault kind `crash`, which this program has not registered")
 	}
@@ -120,7 +127,7 @@ func (s *Study) Run() (*Result, error) {
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
 		s.baseResult.Why, err = fmt.Sprintf("even with no failure, the run exceeds the simulation limit of %d %s; reduce the load", limit.Max, limit.Limit), nil
 	} else if err == nil {
-		s.remark(caveat.RandomConnections, s.baselines[0].pooledSystems())
+		s.addCaveat(caveat.RandomConnections, s.baselines[0].pooledSystems())
 		if err = s.tryAll(); err == nil {
 			err = s.soakFlapping()
 		}
@@ -134,7 +141,7 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 	r := new(s.baseResult)
 	var differences caveat.List
 	for _, l := range losses {
-		for _, t := range l.trials {
+		for _, t := range l.samples {
 			differences = differences.With(t.differences...)
 		}
 		if l.Outcome != "" {
@@ -188,14 +195,14 @@ func (r *Result) conclude(noAllClear string) {
 	}
 }
 
-// shareOf returns one run's share of a study-wide event limit. The divisor has a minimum, so that no run
+// eventsPerRun returns one run's share of a study-wide event limit. The divisor has a minimum, so that no run
 // gets more than eventsMax.
-func (s *Study) shareOf(events uint64) uint64 {
-	return events / max(studyMax/eventsMax, uint64(len(s.losses)))
+func (s *Study) eventsPerRun(events uint64) uint64 {
+	return events / max(studyEventsMax/eventsMax, uint64(len(s.losses)))
 }
 
-// ceiling returns the given event limit, or 0 (unlimited) if the user has set the observation time.
-func (s *Study) ceiling(events uint64) uint64 {
+// limitUnlessWatching returns the given event limit, or 0 (unlimited) if the user has set the observation time.
+func (s *Study) limitUnlessWatching(events uint64) uint64 {
 	if s.Watch > 0 {
 		return 0
 	}
@@ -214,12 +221,12 @@ func (s *Study) tryAll() error {
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
-	err := s.repeat(s.losses, runsMax, studyCareful, func(l *Loss) bool { return l.Sort != System && l.trials[0].uncertain })
+	err := s.repeat(s.losses, runsMax, studyEventsCareful, func(l *Loss) bool { return l.Sort != System && l.samples[0].uncertain })
 	if err == nil {
-		err = s.repeat(s.worthRepeating(), runsMax, 2*studyCheap, func(*Loss) bool { return true })
+		err = s.repeat(s.worthRepeating(), runsMax, 2*studyEventsCheap, func(*Loss) bool { return true })
 	}
 	if err == nil {
-		err = s.repeat(Shown(s.losses), runsForInterval, studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
+		err = s.repeat(Shown(s.losses), runsForInterval, studyEventsCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
 }
@@ -237,13 +244,13 @@ func (s *Study) worthRepeating() []*Loss {
 func (s *Study) repeat(losses []*Loss, runsWanted, events uint64, selected func(*Loss) bool) error {
 	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool {
 		// An outage because a whole system is down does not depend on the seed.
-		certainOutage := l.Outcome == Stops && (l.alone() || l.Sort == System)
+		certainOutage := l.Outcome == Stops && (l.isSoleMachine() || l.Sort == System)
 		noOutcome := l.Runs == 0 || l.Outcome == Undecided
 		return noOutcome || !selected(l) || certainOutage
 	})
 	round := uint64(1)
 	for _, l := range losses {
-		round += l.trials[0].events
+		round += l.samples[0].events
 	}
 	if runs := min(runsWanted, 1+events/round); runs >= runsForInterval {
 		return s.tryEach(losses, int(runs))
@@ -258,12 +265,12 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 	}
 	var jobs []job
 	for _, l := range losses {
-		for i := len(l.trials); i < runs && l.Outcome != Unjudged; i++ {
+		for i := len(l.samples); i < runs && l.Outcome != Unjudged; i++ {
 			jobs = append(jobs, job{loss: l, replication: i})
 		}
 	}
 	// The likeliest single points come first, in case the study is interrupted.
-	slices.SortStableFunc(jobs, func(a, b job) int { return a.loss.peers - b.loss.peers })
+	slices.SortStableFunc(jobs, func(a, b job) int { return a.loss.systemSize - b.loss.systemSize })
 	total, together := s.done.Load()+int64(len(jobs)), max(1, len(jobs))
 	if s.Interim != nil {
 		together = 1
@@ -307,11 +314,11 @@ func (s *Study) work(jobs []job, total int64) error {
 		}
 		var first *sample
 		if j.replication > 0 {
-			first = &j.loss.trials[0]
+			first = &j.loss.samples[0]
 		}
 		e := j.loss.effort
 		e.stressTest = first == nil
-		t, err := s.try(j.loss, j.replication, first, e)
+		t, err := s.runFailure(j.loss, j.replication, first, e)
 		if err != nil {
 			return fmt.Errorf("simulating the failure of %s, seed %d, run %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}
@@ -323,7 +330,7 @@ func (s *Study) work(jobs []job, total int64) error {
 	})
 	for _, j := range jobs {
 		if j.trial != nil {
-			j.loss.trials = append(j.loss.trials, *j.trial)
+			j.loss.samples = append(j.loss.samples, *j.trial)
 			s.sumUp(j.loss)
 		}
 	}

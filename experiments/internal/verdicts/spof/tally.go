@@ -11,6 +11,11 @@ import (
 	"nines/sim"
 )
 
+// This file counts the operations of a run. An operation's Fate is its outcome including asynchronous
+// work, and At is when that work ended (sim.Never while it is Waiting). Fulfilled means completed, and
+// Harm means late, failed or lost. Judged counts all operations except those refused for a business
+// reason, such as "sold out". From the trend judge.PilesUp on, a backlog is growing.
+
 // requestClass identifies the requests of one workload that have the same operation or endpoint.
 type requestClass struct{ load, requestType string }
 
@@ -20,11 +25,11 @@ type count struct {
 	seconds float64 // total completion time of the completed operations
 }
 
-func (c count) served() float64  { return float64(c.Fulfilled()) }
-func (c count) offered() float64 { return float64(c.Judged()) }
-func (c count) failed() float64  { return c.offered() - c.served() }
-func (c count) share() float64   { return c.served() / max(1, c.offered()) }
-func (c count) latency() float64 { return c.seconds / max(1, c.served()) }
+func (c count) served() float64      { return float64(c.Fulfilled()) }
+func (c count) offered() float64     { return float64(c.Judged()) }
+func (c count) failed() float64      { return c.offered() - c.served() }
+func (c count) successRate() float64 { return c.served() / max(1, c.offered()) }
+func (c count) latency() float64     { return c.seconds / max(1, c.served()) }
 
 func (c *count) add(o *operation) {
 	c.Add(o.Fate)
@@ -40,9 +45,9 @@ func (c count) plus(o count) count {
 	return count{c.Counts, c.seconds + o.seconds}
 }
 
-// excess returns how many more requests failed than the error rate of other predicts, or 0 if the
+// excessErrors returns how many more requests failed than the error rate of other predicts, or 0 if the
 // difference is within Poisson noise. If other has no errors, every error counts.
-func (c count) excess(other count) float64 {
+func (c count) excessErrors(other count) float64 {
 	expected := float64(other.failed() / max(1, other.offered()) * c.offered())
 	if more := c.failed() - expected; other.failed() == 0 || more > noiseSigmas*math.Sqrt(c.failed()+expected) {
 		return more
@@ -83,10 +88,12 @@ type flows struct {
 // of returns the flow of a request class, which is empty if it had no requests.
 func (f flows) of(p requestClass) flow { return *cmp.Or(f.all[p], &flow{backlog: new(judge.Backlog)}) }
 
-// sum adds up the request classes of a workload, or of all workloads if load is empty.
+const allWorkloads = ""
+
+// sum adds up the request classes of one workload, or of allWorkloads.
 func (f flows) sum(load string) (sum count) {
 	for _, p := range f.classes {
-		if load == "" || p.load == load {
+		if load == allWorkloads || p.load == load {
 			sum = sum.plus(f.all[p].count)
 		}
 	}
@@ -96,7 +103,7 @@ func (f flows) sum(load string) (sum count) {
 // flows measures each request class between two times.
 func (w *trackedWorld) flows(from, to sim.Time) (flows, error) {
 	t := flows{all: make(map[requestClass]*flow)}
-	err := w.each(0, to, func(o *operation) {
+	err := w.eachOperation(sim.Start, to, func(o *operation) {
 		if o.At <= from {
 			return
 		}
@@ -150,7 +157,7 @@ func (w *trackedWorld) tally(from, to, known sim.Time) (tallies, error) {
 	for _, l := range w.world.Scenario.Loads {
 		all[l.Name] = new(tally)
 	}
-	err := w.each(from, known, func(o *operation) {
+	err := w.eachOperation(from, known, func(o *operation) {
 		if o.sent >= to {
 			return
 		}

@@ -20,11 +20,11 @@ const (
 	tailFactor       = 4                // times the mean covers 98% of an exponential distribution
 )
 
-// guessReactionTime estimates how long a system without an Outlook may take to react to a crash: the sum of the
-// longest durations among its parameters and the workloads' deadlines.
+// guessReactionTime estimates how long a system that does not report its timers may take to react to a
+// crash: the sum of the longest durations among its parameters and the workloads' deadlines.
 func guessReactionTime(s *experiments.Scenario, system string) (sum time.Duration) {
 	options := s.System(system).Options
-	if _, watches := options.(experiments.Watching); watches {
+	if _, watches := options.(experiments.Watching); watches { // a monitor, which serves no requests
 		return 0
 	}
 	params := slices.DeleteFunc(options.Params(), func(one param.Param) bool {

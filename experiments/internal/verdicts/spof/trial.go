@@ -17,6 +17,21 @@ import (
 	"nines/sim/dist"
 )
 
+// This file simulates one run of a failure, and decides when it may end. A Loss is the permanent
+// failure of one machine, system, site or region. A Fate is its outcome with the evidence; Why is set
+// while that is unclear, and Behind names the system in which asynchronous work is stuck. The outcome
+// Stops is a lasting outage, and Degrades means that some requests keep failing. The stage is the
+// scenario without its faults, under a constant load. The horizon is the window after the crash in
+// which lost requests are counted. Watch is the observation time that the user has set, or 0.
+//
+// A Prospect combines the systems' forecasts (Outlooks) of what can still change, and a Pending is one
+// such change. Its cause is Reacting (timers run), Counting (more requests are needed), Expiring
+// (something that masks the crash will expire), Silent (a system cannot tell) or Settled (none).
+//
+// The driver advances the simulation, at times with only a few requests (probes). RealSince is since
+// when the load has been full, and Loaded is how long the full load would take to send the requests so
+// far.
+
 // transientDivisor excludes the first third of the time since the crash from the steady state (a heuristic).
 const transientDivisor = 3
 
@@ -27,7 +42,7 @@ type sample struct {
 	lostWrites    int64
 	differences   caveat.List // from real products
 	events        uint64      // cost of the run, including its warm-up
-	down          bool        // it is Undecided, and most requests failed in the end
+	endedFailing  bool        // it is Undecided, and most requests failed in the end
 	reducedLoad   bool        // part of the run had a reduced load
 	erratic       bool        // random events could still trigger outages after the run ended
 	uncertain     bool        // another seed might give another outcome
@@ -50,25 +65,25 @@ type pairedRun struct {
 
 	// reacted is the time since which no reaction (such as a failover) has been pending. expired is the
 	// time since which no expiry (such as a cache TTL) has been pending either. Both start as sim.Never.
-	reacted, expired sim.Time
-	relapses         int         // how often a reaction was pending again
-	warmUp           uint64      // events before the loss
-	queues           bool        // clearly more requests are queued than in the baseline
-	waiting          int64       // queued requests at the last check
-	wasShort         bool        // pods were missing at some check
-	leak             trial.Leak  // a resource, such as threads, that hung requests may exhaust
-	seen             spanVerdict // the latest verdict
+	reacted, expired    sim.Time
+	relapses            int         // how often a reaction was pending again
+	warmUp              uint64      // events before the loss
+	queuesAboveBaseline bool        // clearly more requests are queued than in the baseline
+	waiting             int64       // queued requests at the last check
+	podsWereMissing     bool        // pods were missing at some check
+	leak                trial.Leak  // a resource, such as threads, that hung requests may exhaust
+	verdict             spanVerdict // the latest verdict
 }
 
 func (p *pairedRun) now() sim.Time         { return p.run.world.Engine.Now() }
 func (p *pairedRun) length() time.Duration { return p.now().Sub(sim.Time(p.crashAt)) }
 
-// recent returns the length of the final part of the run that represents its current state: a tenth (a heuristic).
-func (p *pairedRun) recent() time.Duration { return p.length() / 10 }
+// recentSpan returns the length of the final part of the run that represents its current state: a tenth (a heuristic).
+func (p *pairedRun) recentSpan() time.Duration { return p.length() / 10 }
 
-// spent reports whether the run has used up its share of a study-wide event limit.
-func (p *pairedRun) spent(events uint64) bool {
-	return p.events() >= p.shareOf(events)
+// spentShareOf reports whether the run has used up its share of a study-wide event limit.
+func (p *pairedRun) spentShareOf(events uint64) bool {
+	return p.events() >= p.eventsPerRun(events)
 }
 
 // events returns the cost of the run since the crash, or that of its baseline if greater. A run in which
@@ -83,12 +98,12 @@ func (p *pairedRun) events() uint64 {
 // expensive. The systems' Outlooks do not cover clients, each of which may have to fail once before it
 // switches machines.
 func (p *pairedRun) gracePeriodOver() bool {
-	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.gracePeriod || p.spent(studyCareful)
+	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.gracePeriod || p.spentShareOf(studyEventsCareful)
 }
 
-// try performs one run of a failure. If reducing the load proves unsafe, it starts again and keeps the
+// runFailure performs one run of a failure. If reducing the load proves unsafe, it starts again and keeps the
 // full load for longer. first is the failure's first run, or nil.
-func (s *Study) try(l *Loss, replication int, first *sample, e effort) (sample, error) {
+func (s *Study) runFailure(l *Loss, replication int, first *sample, e effort) (sample, error) {
 	const longer = 2 // so that all attempts cost at most about twice the last one
 	for {
 		t, err := s.attempt(l, replication, first, e)
@@ -99,8 +114,8 @@ func (s *Study) try(l *Loss, replication int, first *sample, e effort) (sample, 
 	}
 }
 
-// without returns the stage with the crash of a loss.
-func (s *Study) without(l *Loss) experiments.Scenario {
+// stageWithCrash returns the stage with the crash of a loss.
+func (s *Study) stageWithCrash(l *Loss) experiments.Scenario {
 	stage := *s.stage
 	stage.Faults = []experiments.Fault{s.crash(l.Target, s.crashAt)}
 	return stage
@@ -109,21 +124,21 @@ func (s *Study) without(l *Loss) experiments.Scenario {
 // attempt simulates and evaluates one run. Exceeding an engine limit is not an error: it makes the outcome
 // Undecided.
 func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sample, err error) {
-	stage := s.without(l)
-	stage.Traced, stage.Recorded = l.stores != nil, l.stores
+	stage := s.stageWithCrash(l)
+	stage.Traced, stage.Recorded = l.stores != nil, l.stores // record their operations, to count lost writes
 	p := &pairedRun{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
 	p.run = s.newWorldFrom(l.layout(), stage, replication)
 	p.effort, p.baselineEnd = e, s.baselineEnd
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
-		p.account(&t)
+		p.recordImpact(&t)
 		if t.Outcome == Degrades {
-			t.Unchecked = uncheckedIn(p.run.world)
+			t.Unchecked = routingToDeadMachines(p.run.world)
 		}
-		t.down = t.Outcome == Undecided && p.isDown()
+		t.endedFailing = t.Outcome == Undecided && p.isDown()
 		t.reducedLoad = p.reducedFrom > 0
-		t.erratic = t.Outcome.survives() && p.run.driver.Erratic(p.steadyFrom(p.reacted))
-		if l.Sort != System && product.Possible(&stage) {
+		t.erratic = t.Outcome.avoidsOutage() && p.run.driver.Erratic(p.steadyFrom(p.reacted))
+		if l.Sort != System && product.Possible(&stage) { // a known difference from a real product may apply
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
 	}
@@ -141,7 +156,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 // finish stress-tests the run if needed, and counts its lost writes. Both disturb the simulation, so the
 // outcome must already be in t.
 func (p *pairedRun) finish(t *sample) error {
-	needsStressTest := p.stressTest && t.Outcome.survives() && p.run.driver.MayCollapse()
+	needsStressTest := p.stressTest && t.Outcome.avoidsOutage() && p.run.driver.MayCollapse()
 	if !needsStressTest {
 		t.lostWrites, _ = p.lostWrites()
 		return nil
@@ -156,7 +171,7 @@ func (p *pairedRun) finish(t *sample) error {
 	}
 	// The stress test may itself have caused a failover. Repeat the run without it, to count only the
 	// writes lost to the crash.
-	unprovoked, err := p.attempt(p.loss, 0, nil, effort{fullLoadFor: p.fullLoadFor})
+	unprovoked, err := p.attempt(p.loss, firstRun, nil, effort{fullLoadFor: p.fullLoadFor})
 	t.lostWrites = unprovoked.lostWrites
 	return err
 }
@@ -164,40 +179,40 @@ func (p *pairedRun) finish(t *sample) error {
 // follow simulates the crash and continues until the outcome is clear or the simulation limit is reached.
 func (p *pairedRun) follow() Fate {
 	w, d, changed := p.run.world, p.run.driver, sim.Time(p.crashAt)
-	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
+	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed { // Missed: the crash found no target
 		return Fate{Outcome: Undecided, Why: "there was no leader to crash at the time of the failure"}
 	}
 	p.warmUp = w.Engine.Processed()
-	wait := judge.Wait{Changed: changed, Latest: p.latest(), For: p.awaited, Advance: p.advance}
+	wait := judge.Wait{Changed: changed, Latest: p.latestEnd(), For: p.awaited, Advance: p.advance}
 	if p.Watch == 0 {
-		wait.Events = p.warmUp + p.shareOf(studyMax)
+		wait.Events = p.warmUp + p.eventsPerRun(studyEventsMax)
 	}
 	_, _, err := judge.Settle(w, wait)
 	p.err = cmp.Or(p.err, err)
-	if p.seen.Why != "" {
-		p.seen.Outcome = Undecided
+	if p.verdict.Why != "" {
+		p.verdict.Outcome = Undecided
 	}
-	return p.seen.Fate
+	return p.verdict.Fate
 }
 
-// awaited is called by judge.Settle after each step. It updates the verdict in p.seen and returns what the
+// awaited is called by judge.Settle after each step. It updates the verdict in p.verdict and returns what the
 // run must still wait for. The zero Pending ends the run.
 func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 	reaction, expiry := p.pending(prospect)
 	if p.Watch == 0 {
 		p.leak = p.run.driver.Leak()
 	}
-	p.wasShort = p.wasShort || prospect.Short
+	p.podsWereMissing = p.podsWereMissing || prospect.Short
 	p.noteTimers(prospect, reaction)
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
 	// Give up early on a reaction that cannot finish within the run.
-	const giveUpEvents = studyCareful / 4
-	hopeless := reaction.Until > p.latest() && p.spent(giveUpEvents)
+	const giveUpEvents = studyEventsCareful / 4
+	hopeless := reaction.Until > p.latestEnd() && p.spentShareOf(giveUpEvents)
 	const queueNoise = 5 // requests that may be queued by chance (a heuristic)
-	p.queues = prospect.Waiting > queueNoise+2*p.usuallyWaiting
+	p.queuesAboveBaseline = prospect.Waiting > queueNoise+2*p.usuallyWaiting
 	if p.length() < p.horizon+p.deadline && !hopeless {
-		p.seen.Why = "the run reached the simulation limit before the end of the measurement window"
+		p.verdict.Why = "the run reached the simulation limit before the end of the measurement window"
 		requests.Until = sim.Time(p.crashAt + p.horizon + p.deadline)
 		return cmp.Or(open, requests)
 	}
@@ -205,20 +220,20 @@ func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 		return judge.Pending{}
 	}
 	// An expiry can only make things worse, so an outage is final without waiting for it.
-	p.seen = p.assessSince(p.reacted, prospect.Cycle)
-	if p.seen.Outcome == Stops {
-		p.seen.partial = p.seen.partial || expiry.Cause != judge.Settled
+	p.verdict = p.assessSince(p.reacted, prospect.Cycle)
+	if p.verdict.Outcome == Stops {
+		p.verdict.otherClassesUndecided = p.verdict.otherClassesUndecided || expiry.Cause != judge.Settled
 		open = reaction
 	} else if p.expired != p.reacted {
-		p.seen = p.assessSince(p.expired, prospect.Cycle)
+		p.verdict = p.assessSince(p.expired, prospect.Cycle)
 	}
 	if open.Cause != judge.Settled {
-		p.seen.Why = "the run ended " + sim.FormatDuration(ceilSeconds(p.length())) + " after the failure, too early to observe " + open.String()
-		p.seen.futile = hopeless || open.Until > p.latest() && p.spent(studyCareful)
+		p.verdict.Why = "the run ended " + sim.FormatDuration(ceilSeconds(p.length())) + " after the failure, too early to observe " + open.String()
+		p.verdict.longerRunIsFutile = hopeless || open.Until > p.latestEnd() && p.spentShareOf(studyEventsCareful)
 	}
-	seemsToSurvive := p.seen.Outcome != Stops && p.seen.Why == ""
+	seemsToSurvive := p.verdict.Outcome != Stops && p.verdict.Why == ""
 	if p.leak.Rising && seemsToSurvive {
-		p.seen.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up"
+		p.verdict.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up"
 	}
 	finished := p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.maxLength
 	if finished {
@@ -236,33 +251,33 @@ func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 // change, the longer the run continues as a safety margin.
 func (p *pairedRun) enough(prospect judge.Prospect) bool {
 	const partialGracePeriods = 4 // extra time to learn which other request classes are down (a heuristic)
-	v := &p.seen
+	v := &p.verdict
 	mayLeak := v.Outcome != Stops && p.leak.System != ""
-	othersUnclear := v.partial && p.length() < partialGracePeriods*p.gracePeriod
+	othersUnclear := v.otherClassesUndecided && p.length() < partialGracePeriods*p.gracePeriod
 	cachesCold := v.Outcome != Harmless && prospect.Cold > 0
-	noFailoverTarget := p.loss.alone() && v.Failing == 1 && prospect.Silent == nil
+	noFailoverTarget := p.loss.isSoleMachine() && v.Failing == 1 && prospect.Silent == nil
 	switch {
 	case v.Why != "":
-		return v.futile
+		return v.longerRunIsFutile
 	case p.Watch > 0:
 		return p.length() >= p.Watch
 	case v.Outcome != Stops && p.length() < p.soakTime:
 		return false
-	case mayLeak && !p.spent(studyCareful): // a slow leak may not have shown yet
+	case mayLeak && !p.spentShareOf(studyEventsCareful): // a slow leak may not have shown yet
 		return false
 	case othersUnclear, cachesCold:
-		return p.spent(studyCareful)
+		return p.spentShareOf(studyEventsCareful)
 	case v.Outcome == Stops && p.loss.Sort == System: // the status does not depend on it
 		return true
 	case v.Outcome == Stops && noFailoverTarget:
 		return true
 	case v.Outcome == Degrades && v.Behind != "": // a growing backlog may eventually block other work
-		return p.spent(studyCareful)
-	case v.Outcome != Harmless || v.strained:
+		return p.spentShareOf(studyEventsCareful)
+	case v.Outcome != Harmless || v.slowerThanBaseline:
 		return p.gracePeriodOver()
 	}
 	// A short span can miss a low error rate, so the whole second half of the run must be healthy.
-	return p.gracePeriodOver() || p.spent(studyCheap) && p.assess(sim.Time(p.crashAt+p.length()/2)).Outcome == Harmless
+	return p.gracePeriodOver() || p.spentShareOf(studyEventsCheap) && p.assess(sim.Time(p.crashAt+p.length()/2)).Outcome == Harmless
 }
 
 // pending returns the reaction (such as a failover) and the expiry (such as a cache TTL) that the run must
@@ -318,7 +333,7 @@ func (p *pairedRun) catchesUp(waiting int64) bool {
 	)
 	before := p.waiting
 	p.waiting = waiting
-	return before > long+2*p.usuallyWaiting && float64(waiting) < progress*float64(before) && !p.spent(studyCareful)
+	return before > long+2*p.usuallyWaiting && float64(waiting) < progress*float64(before) && !p.spentShareOf(studyEventsCareful)
 }
 
 // steadyFrom returns when the steady state begins: one deadline after the systems settled, and never
@@ -336,7 +351,7 @@ func (p *pairedRun) assessSince(settled sim.Time, cycle time.Duration) spanVerdi
 	from := p.steadyFrom(settled)
 	const jobsMin = 4 // a heuristic
 	least := max(time.Second, jobsMin*p.jobTime)
-	tooSoon := p.now().Sub(from) < max(least, cycle, p.recent())
+	tooSoon := p.now().Sub(from) < max(least, cycle, p.recentSpan())
 	if p.reducedFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state
 		tooSoon = p.now().Sub(from) < cycle
 		from = max(from, p.run.driver.RealSince().Add(p.deadline))
@@ -349,19 +364,19 @@ func (p *pairedRun) assessSince(settled sim.Time, cycle time.Duration) spanVerdi
 }
 
 // matchesFirstRun reports whether a repeated run has reached the outcome of the first run. It can then end early,
-// because the first run has shown that this state lasts. It updates p.seen.
+// because the first run has shown that this state lasts. It updates p.verdict.
 func (p *pairedRun) matchesFirstRun() bool {
 	switch {
 	case p.first == nil || p.first.uncertain:
 		return false
 	case p.first.Outcome == Undecided:
-		p.seen.Fate = p.first.Fate
+		p.verdict.Fate = p.first.Fate
 		return true
 	}
-	p.seen = p.assess(sim.Time(p.crashAt + p.length()/2))
-	v, first := &p.seen, p.first.Outcome
+	p.verdict = p.assess(sim.Time(p.crashAt + p.length()/2))
+	v, first := &p.verdict, p.first.Outcome
 	agrees := v.Outcome == first || v.Outcome == Harmless && first == Recovers
-	isClear := v.Why == "" && !v.strained
+	isClear := v.Why == "" && !v.slowerThanBaseline
 	isStable := v.Outcome == Stops || !p.leak.Rising
 	return isClear && agrees && isStable
 }
@@ -380,7 +395,7 @@ func (p *pairedRun) tallies(from, to time.Duration) (run, baseline tallies) {
 // lostWrites ends the simulation and counts the acknowledged writes that are certainly lost. inDoubt
 // reports that more may be.
 func (p *pairedRun) lostWrites() (n int64, inDoubt bool) {
-	if p.loss.stores == nil || p.seen.Outcome == Stops {
+	if p.loss.stores == nil || p.verdict.Outcome == Stops {
 		return 0, false
 	}
 	o := p.run.world.Observe()

@@ -13,13 +13,22 @@ import (
 	"nines/sim"
 )
 
+// This file wraps a simulation (World) so that its operations can be counted over any time span. The
+// stage is the scenario without its faults, under a constant load. World.Groups has the clients of
+// each workload, whose journal lists their requests in the order sent. A judge.Result is the outcome
+// of a request including its asynchronous work; At is when that ended, or sim.Never.
+
 // tolerationMax is the longest wait for a replacement pod that still counts as automatic recovery. An
 // operator would intervene before a longer wait ends, as one must for the pod of a StatefulSet.
 const tolerationMax = time.Hour
 
+// firstRun is the number (replication) of the first run. Runs with the same number use the same random
+// numbers.
+const firstRun = 0
+
 // trackedWorld is a simulation that advances on demand and tracks the result of every operation.
 type trackedWorld struct {
-	mutex        sync.Mutex // held by the method each, because parallel runs share a baseline
+	mutex        sync.Mutex // held by the method eachOperation, because parallel runs share a baseline
 	world        *experiments.World
 	driver       *trial.Driver
 	results      [][]judge.Result // indexed by workload and journal entry
@@ -30,10 +39,10 @@ type trackedWorld struct {
 
 	eventsMax uint64 // event count at which the engine is interrupted; 0: never
 
-	// shared marks a baseline, which the runs of all failures with the same run number use. What one
+	// isBaseline marks a baseline, which the runs of all failures with the same run number use. What one
 	// run reads must not depend on how far others have advanced it. A baseline therefore advances in
 	// fixed steps, and never revises the result of a finished operation.
-	shared bool
+	isBaseline bool
 }
 
 func (s *Study) newWorld(stage experiments.Scenario, replication int) *trackedWorld {
@@ -43,25 +52,25 @@ func (s *Study) newWorld(stage experiments.Scenario, replication int) *trackedWo
 // newWorldFrom builds a simulation whose pods start in the given layout, or in their default placement if
 // it is nil. The caller must close it.
 func (s *Study) newWorldFrom(layout modes.Layout, stage experiments.Scenario, replication int) *trackedWorld {
-	w := &trackedWorld{began: sim.Time(s.scaling), reached: sim.Time(s.scaling), hasAsyncWork: s.hasAsyncWork, results: make([][]judge.Result, len(stage.Loads))}
+	w := &trackedWorld{began: sim.Time(s.autoscalingTime), reached: sim.Time(s.autoscalingTime), hasAsyncWork: s.hasAsyncWork, results: make([][]judge.Result, len(stage.Loads))}
 	w.world = stage.Build(sim.Options{
-		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)},
-		Interrupted: func() bool { return w.spent() || s.Interrupted != nil && s.Interrupted() },
+		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.limitUnlessWatching(2 * eventsMax)},
+		Interrupted: func() bool { return w.overEventLimit() || s.Interrupted != nil && s.Interrupted() },
 	})
 	w.world.AwaitEvictionsUpTo(tolerationMax)
 	placement.Arrange(w.world, layout)
-	w.driver, w.err = s.bench.Drive(w.world, s.scaling)
+	w.driver, w.err = s.bench.Drive(w.world, s.autoscalingTime)
 	return w
 }
 
-func (w *trackedWorld) spent() bool {
+func (w *trackedWorld) overEventLimit() bool {
 	return w.eventsMax > 0 && w.world.Engine.Processed() > w.eventsMax
 }
 
 // addBaseline creates the baseline for the next run number.
 func (s *Study) addBaseline() {
 	w := s.newWorld(*s.stage, len(s.baselines))
-	w.shared, s.baselines = true, append(s.baselines, w)
+	w.isBaseline, s.baselines = true, append(s.baselines, w)
 }
 
 func (w *trackedWorld) close() { w.world.Engine.Close() }
@@ -72,12 +81,12 @@ func (w *trackedWorld) pooledSystems() []string {
 	return w.world.Bound(func(ask.PoolOptions) bool { return true })
 }
 
-// reach advances the simulation until the results are known at least up to end.
-func (w *trackedWorld) reach(end sim.Time) error {
+// advanceTo advances the simulation until the results are known at least up to end.
+func (w *trackedWorld) advanceTo(end sim.Time) error {
 	const stepDivisor = 16 // steps grow with the elapsed time, because each one scans all operations
 	for w.reached < end {
 		next := max(end, w.world.Engine.Now())
-		if w.shared {
+		if w.isBaseline {
 			next = w.reached.Add(max(time.Second, w.reached.Sub(w.began)/stepDivisor))
 		}
 		if w.err == nil {
@@ -102,7 +111,7 @@ func (w *trackedWorld) update() {
 			if n == len(results) {
 				results = append(results, judge.Waits())
 			}
-			if !w.shared {
+			if !w.isBaseline {
 				results[n] = work.Of(load, n)
 			} else if results[n].At == sim.Never {
 				results[n] = work.Of(load, n)
@@ -121,12 +130,12 @@ type operation struct {
 	answered bool // it succeeded within its deadline
 }
 
-// each visits the operations sent in [from, known), with their results as of the time known. It advances
+// eachOperation visits the operations sent in [from, known), with their results as of the time known. It advances
 // the simulation if necessary. visit must not retain its argument.
-func (w *trackedWorld) each(from, known sim.Time, visit func(*operation)) error {
+func (w *trackedWorld) eachOperation(from, known sim.Time, visit func(*operation)) error {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	if err := w.reach(known); err != nil {
+	if err := w.advanceTo(known); err != nil {
 		return err
 	}
 	var o operation

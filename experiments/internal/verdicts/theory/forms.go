@@ -10,6 +10,15 @@ import (
 	"nines/experiments/document"
 )
 
+// This file has the analytical formulas for each kind of system. A subject is one measure of one
+// system, with its workload and fault; Args are the measure's arguments, of which "when" restricts it
+// to a phase of the run. A form is a formula and its assumption, and is empty if none applies. SYSTEM,
+// LOAD and FAULT are placeholders for paths in the scenario.
+//
+// A fault's Life is its time to failure, Mend its time to repair, and Lasts means that it has a fixed
+// duration. Window.Steady means that a steady state is measured. Closed lists the analytical results
+// that the scenario already has. The measure sojourn is the response time.
+
 // up is the availability of one repairable machine: MTTF / (MTTF + MTTR).
 const up = "FAULT.life / (FAULT.life + FAULT.repair)"
 
@@ -20,7 +29,7 @@ func (s subject) isCrashAvailability() bool {
 
 // failsAndRepairs tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
 func (s subject) failsAndRepairs(kind string) bool {
-	alternates := s.suffers(kind) && s.fault.Life != nil && s.fault.Mend != nil
+	alternates := s.hasFault(kind) && s.fault.Life != nil && s.fault.Mend != nil
 	return s.Args["when"] == "" && alternates
 }
 
@@ -29,7 +38,7 @@ func (s subject) failsAndRepairs(kind string) bool {
 func ofRegister(s subject) form {
 	places := s.System(s.system).Options.Places()
 	n := places.Machines()
-	onePartition := s.suffers("partition") && s.fault.Lasts && s.fault.Every == nil
+	onePartition := s.hasFault("partition") && s.fault.Lasts && s.fault.Every == nil
 	fixedRatePerSite := s.load.Pinned && s.load.Open != nil
 	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
 	onlyQuorumMatters := n == 1 || places.Coordinators != nil
@@ -39,7 +48,7 @@ func ofRegister(s subject) form {
 	case name == "yield" && spansPartition:
 		return ofPartition(s)
 	case s.isCrashAvailability() && onlyQuorumMatters:
-		if quorum := strings.TrimSuffix(s.Args["kind"], "s"); s.has(quorum) {
+		if quorum := strings.TrimSuffix(s.Args["kind"], "s"); s.hasSetting(quorum) {
 			return form{fmt.Sprintf("at-least(SYSTEM.%s, %d, %s)", quorum, n, up), "a quorum of machines that fail independently"}
 		}
 		return form{fmt.Sprintf("majority(%d, %s)", n, up), "a majority of machines that fail independently"}
@@ -97,10 +106,10 @@ func (s subject) partitionTime() string {
 
 // quorum returns how many replicas of a register a read or a write waits for.
 func (s subject) quorum(key string) int64 {
-	if n, err := strconv.ParseInt(s.key(key).Text, 10, 64); err == nil {
+	if n, err := strconv.ParseInt(s.setting(key).Text, 10, 64); err == nil {
 		return n
 	}
-	if s.key("protocol").Text == "lww" {
+	if s.setting("protocol").Text == "lww" {
 		return 1
 	}
 	return s.System(s.system).Options.Places().Machines()/2 + 1
@@ -127,12 +136,12 @@ func ofPrimary(s subject) form {
 	const checks = "dns-failover(SYSTEM.route.interval, SYSTEM.route.threshold, SYSTEM.route.timeout, "
 	writer := slices.IndexFunc(s.Loads, func(l experiments.Load) bool { return l.Calls == s.system && l.Open != nil && l.Reads < 1 })
 	behind := "" // a formula for the mean number of writes not yet replicated
-	lags := s.key("ack").Text == "none" && s.key("lag").Text != "0s"
+	lags := s.setting("ack").Text == "none" && s.setting("lag").Text != "0s"
 	if writer >= 0 && lags {
 		behind = fmt.Sprintf("load.%[1]s.open * (1 - load.%[1]s.reads) * SYSTEM.lag", s.Loads[writer].Name)
 	}
-	byChecks := s.key("route.by").Text == "checks" && s.suffers("crash")
-	lagsAndCrashes := behind != "" && s.suffers("crash")
+	byChecks := s.setting("route.by").Text == "checks" && s.hasFault("crash")
+	lagsAndCrashes := behind != "" && s.hasFault("crash")
 	lagsWithoutFaults := behind != "" && len(s.Faults) == 0
 	switch name := s.Measure.Name; {
 	case name == "lost" && lagsAndCrashes:
@@ -145,7 +154,7 @@ func ofPrimary(s subject) form {
 		return form{checks + "SYSTEM.route.ttl) + LOAD.users / LOAD.open", "health checks, half a TTL and the gap between two requests"}
 	case s.isCrashAvailability() && s.System(s.system).Options.Places().Machines() == 1:
 		return form{up, "one machine that fails and is repaired"}
-	case s.key("detector.kind").Text == "nfd-s" || s.key("detector").Text == "nfd-s":
+	case s.setting("detector.kind").Text == "nfd-s" || s.setting("detector").Text == "nfd-s":
 		return ofDetector(s)
 	}
 	return form{}
@@ -155,9 +164,9 @@ func ofPrimary(s subject) form {
 // machine.
 func ofDetector(s subject) form {
 	margin, link := "3 * SYSTEM.heartbeat", "0, links.default"
-	if s.has("detector.margin") {
+	if s.hasSetting("detector.margin") {
 		margin = "SYSTEM.detector.margin"
-	} else if s.has("detector.timeout") {
+	} else if s.hasSetting("detector.timeout") {
 		margin = "SYSTEM.detector.timeout - SYSTEM.heartbeat"
 	}
 	if n := s.Resolved.Get("links").Get("default"); n != nil && n.Kind == document.Map {
@@ -173,10 +182,10 @@ func ofDetector(s subject) form {
 // ofService covers a fault-free service under an open-loop workload, which either makes one call or
 // is a plain queue.
 func ofService(s subject) form {
-	calls := s.key("calls").Entries
-	fractionalCores := s.has("cores") && strings.Contains(s.key("cores").Text, ".")
-	beyondFormulas := s.has("service-after") || s.has("connections") || fractionalCores
-	plainQueue := len(calls) == 0 && s.Window.Steady && s.has("service")
+	calls := s.setting("calls").Entries
+	fractionalCores := s.hasSetting("cores") && strings.Contains(s.setting("cores").Text, ".")
+	beyondFormulas := s.hasSetting("service-after") || s.hasSetting("connections") || fractionalCores
+	plainQueue := len(calls) == 0 && s.Window.Steady && s.hasSetting("service")
 	switch {
 	case len(s.Faults) > 0 || s.load.Open == nil:
 	case beyondFormulas:
@@ -193,17 +202,17 @@ func ofCall(s subject, callee string) form {
 	call, fails := "calls."+callee, "systems."+callee+".errors"
 	attempts := "(1 - power(" + fails + ", 1 + SYSTEM." + call + ".retry.times)) / (1 - " + fails + ")"
 	assumes := "attempts fail independently"
-	if s.has(call + ".budget") {
+	if s.hasSetting(call + ".budget") {
 		attempts, assumes = "(1 + SYSTEM."+call+".budget.ratio)", assumes+", and the retry budget is used up"
 	}
-	retriesConditionally := s.has(call+".retry.on") || s.has(call+".retry.writes") || s.has(call+".deadline")
+	retriesConditionally := s.hasSetting(call+".retry.on") || s.hasSetting(call+".retry.writes") || s.hasSetting(call+".deadline")
 	switch name := s.Measure.Name; {
 	case retriesConditionally:
-	case name == "amplification" && s.has(call+".retry"):
+	case name == "amplification" && s.hasSetting(call+".retry"):
 		return form{attempts, assumes}
-	case name == "succeeded" && s.has(call+".retry"):
+	case name == "succeeded" && s.hasSetting(call+".retry"):
 		return form{attempts + " * (1 - " + fails + ")", assumes}
-	case name == "succeeded" && s.has(call+".bulkhead") && s.Window.Steady:
+	case name == "succeeded" && s.hasSetting(call+".bulkhead") && s.Window.Steady:
 		return form{"1 - erlang-b(LOAD.open, systems." + callee + ".service, SYSTEM." + call + ".bulkhead.permits)", "only a bulkhead without a queue refuses calls"}
 	}
 	return form{}
@@ -214,13 +223,13 @@ func ofCall(s subject, callee string) form {
 func ofQueue(s subject) form {
 	servers, singleServer := "1", true
 	for _, key := range []string{"threads", "cores"} {
-		if s.has(key) {
-			servers, singleServer = "SYSTEM."+key, s.key(key).Text == "1"
+		if s.hasSetting(key) {
+			servers, singleServer = "SYSTEM."+key, s.setting(key).Text == "1"
 		}
 	}
 	station := "LOAD.open / SYSTEM.machines, SYSTEM.service, " + servers
 	sojourn := "erlang-c(" + station + ")"
-	switch balance := s.key("balance").Text; {
+	switch balance := s.setting("balance").Text; {
 	case s.System(s.system).Options.Places().Machines() == 1 || balance == "random":
 	case balance == "round-robin":
 		sojourn = "round-robin(LOAD.open, SYSTEM.service, SYSTEM.machines)"
@@ -230,12 +239,12 @@ func ofQueue(s subject) form {
 		return form{}
 	}
 	rejected, served, assumes := "0", "LOAD.open", "Poisson arrivals from one workload, and none is rejected"
-	if s.has("queue") {
+	if s.hasSetting("queue") {
 		if !strings.HasPrefix(sojourn, "erlang-c") {
 			return form{}
 		}
 		rejected, sojourn = "m-m-c-k("+station+", SYSTEM.queue)", "m-m-c-k-sojourn("+station+", SYSTEM.queue)"
-		if s.key("queue").Text == "0" { // with service times of any law
+		if s.setting("queue").Text == "0" { // with service times of any law
 			rejected, sojourn = "erlang-b("+station+")", "SYSTEM.service"
 		}
 		served, assumes = "LOAD.open * (1 - "+rejected+")", "Poisson arrivals from one workload"
@@ -255,7 +264,7 @@ func ofQueue(s subject) form {
 	case function == "supermarket":
 		formulas["waited"] = "power(" + formulas["utilisation"] + ", SYSTEM.choices)"
 	}
-	isMM1 := strings.HasPrefix(sojourn, "erlang-c") && singleServer && strings.HasPrefix(s.key("service").Text, "exponential(")
+	isMM1 := strings.HasPrefix(sojourn, "erlang-c") && singleServer && strings.HasPrefix(s.setting("service").Text, "exponential(")
 	switch percentile := strings.TrimPrefix(s.Args["percentile"], "p"); {
 	case s.Measure.Name == "rejected":
 		return form{rejected, "Poisson arrivals from one workload"}
@@ -275,8 +284,8 @@ func ofArray(s subject) form {
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
 	disksFail := s.failsAndRepairs("fail")
-	oneHardDisk := s.key("disk").Text == "hdd" && s.key("disks").Text == "1"
-	seeks := oneHardDisk && s.key("order").Text == "keys" && len(s.Faults) == 0
+	oneHardDisk := s.setting("disk").Text == "hdd" && s.setting("disks").Text == "1"
+	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0
 	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")
 	switch name := s.Measure.Name; {
 	case name == "ios" && s.Args["kind"] != "" && healthy:

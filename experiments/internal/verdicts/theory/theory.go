@@ -27,8 +27,8 @@ type subject struct {
 	fault  experiments.Fault // the first partition, crash or disk failure
 }
 
-// key returns the node at a dotted path below the system, or an empty one.
-func (s subject) key(path string) *document.Node {
+// setting returns the node at a dotted path below the system, or an empty one.
+func (s subject) setting(path string) *document.Node {
 	n := s.Resolved.Get("systems").Get(s.system)
 	for step := range strings.SplitSeq(path, ".") {
 		n = n.Get(step)
@@ -36,15 +36,16 @@ func (s subject) key(path string) *document.Node {
 	return cmp.Or(n, new(document.Node))
 }
 
-func (s subject) has(path string) bool { return s.key(path).Kind != document.Null }
+func (s subject) hasSetting(path string) bool { return s.setting(path).Kind != document.Null }
 
-func (s subject) suffers(kind string) bool { return s.fault.Kind != nil && s.fault.Kind.Name == kind }
+// hasFault reports whether s.fault is of the given kind.
+func (s subject) hasFault(kind string) bool { return s.fault.Kind != nil && s.fault.Kind.Name == kind }
 
 // isBeyondTheory tells whether a rate follows a curve, or a call is hedged or falls back on another
 // system. No formula here allows for that.
 func (s subject) isBeyondTheory() bool {
 	isHedged := func(call document.Entry) bool { return call.Value.Get("hedge") != nil }
-	return len(s.Fallbacks(s.system)) > 0 || slices.ContainsFunc(s.key("calls").Entries, isHedged) ||
+	return len(s.Fallbacks(s.system)) > 0 || slices.ContainsFunc(s.setting("calls").Entries, isHedged) ||
 		slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
 			followsCurve := l.Open != nil && l.Open.Curve != nil
 			sendsExtraCalls := l.Policies.Hedge != nil || l.Policies.Backup != ""
