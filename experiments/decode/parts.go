@@ -48,7 +48,7 @@ func Parts() []Part {
 			"for such a workload does availability (`yield`) show how much of the demand was served.",
 			"load: {users: {calls: store, open: 60/s, arrivals: poisson, users: 100}}", load.openTable()},
 		{"daily", "the key `open` of a workload", "An arrival rate that varies over time. It needs exactly one of `trough` (a daily wave), `rates` (a list) and `file` (recorded traffic). Each rate holds until the next, and the curve repeats. A whole day has too " +
-			"many operations for most runs: compress it with `period`, or simulate a part of it with `start`. Surges multiply the curve. nines year begins each trial at a random time of day.",
+			"many operations for most runs: compress it with `period`, or simulate a part of it with `start`. Surges multiply the curve. nines year begins each simulated incident at a random time of day.",
 			"load: {users: {calls: store, open: {peak: 60/s, trough: 10/s, period: 10s}}}", new(varying).Params()},
 		{"surge", "an open-loop workload", "A surge multiplies the arrival rate for a while. If surges overlap, their factors are multiplied. With `times: 0`, no operations arrive. A measure " +
 			"can be restricted to the time before, during or after surges, as with faults: yield(users, during surge).",
@@ -74,7 +74,7 @@ func Parts() []Part {
 		{"reference", "the scenario", "The value that a book, a paper, another program or a formula gives for a measure. Write one list, or one list for each variant. The reference value is printed beside the " +
 			"simulated value. The two agree if the whole confidence interval lies within the tolerance. nines explain formulas describes how to write a formula.",
 			`reference: [{measure: yield(users), expected: 97.2%, tolerance: 0.5%, source: a book}, {measure: yield(users), formula: "majority(3, 90%)", relative: 1%}]`, new(reference).Params()},
-		{"mutant", "the scenario", "Deliberate errors that the references must detect, as in mutation testing. Write them like variants, with names that you choose. Each mutant changes the simulation, but " +
+		{"mutant", "the scenario", "Deliberate errors that the expected values under `reference` must detect, as in mutation testing. Write them like variants, with names that you choose. Each mutant changes the simulation, but " +
 			"not the expected values. A reference that still agrees under every mutant proves nothing. Only nines validate --mutants runs them.",
 			`mutant: {half-the-rate: {load.users.open: 10/s}}`, nil},
 		{"figures", "the scenario", "A list of the figures to draw. Without it, nines draws its default figures. Some keys apply only to some kinds of figure.",

@@ -14,7 +14,7 @@ func lateMessageFault() *experiments.FaultKind {
 		Target:  "a list of two groups, the senders and the receivers, each a selector or a workload; if you name only one group, all other machines are the receivers",
 		Example: "{late-message: [A, B], at: 10s, for: 2s}",
 		Doc: "The next message from the first group to the second is held back, and arrives when the fault ends. Later " +
-			"messages overtake it, except on a link with `session: true`, where they wait behind it.",
+			"messages overtake it, except on a TCP-like link with `session: true`, where they wait behind it.",
 		New: func() param.Grouped { return new(lateMessage) },
 	}
 }

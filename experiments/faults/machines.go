@@ -36,7 +36,7 @@ func machineFaults() []*experiments.FaultKind {
 		{Name: "leak", Gradual: true, Downs: true, New: func() param.Grouped { return new(leak) },
 			Example: "{leak: each(store), fills: lognormal(30s, 0.3), restart: 2s, at: 10s, for: 60s}",
 			Doc: "The process uses more and more memory until it is killed. It restarts, and the leak begins again. Any other " +
-				"restart frees the memory, too. If `fills` is a fixed time, processes that start together are also killed " +
+				"restart frees the memory, too. If `fills`, the time until memory runs out, is a fixed time, processes that start together are also killed " +
 				"together. To avoid this, use a distribution. The leak stops when the fault ends."},
 		{Name: "clock-jump", Machinewide: true, New: func() param.Grouped { return new(jump) },
 			Example: "{clock-jump: B1, by: -250ms, at: 10s}",

@@ -36,7 +36,7 @@ func connectionMeasures() []*experiments.Measure {
 			Label:   "open connections at SYSTEM WHEN",
 			Title:   "open connections",
 			Example: "connections(store)",
-			Doc:     "The mean number of open client connections, summed over all machines of a system. Idle connections count too. Unless the system sets `connections`, only calls that have a `pool` or a `query` are counted."},
+			Doc:     "The mean number of open client connections, summed over all machines of a system. Idle connections count too. Unless the system sets `connections`, only calls that have a connection pool (`pool`) or a database query time (`query`) are counted."},
 	}
 }
 

@@ -42,7 +42,7 @@ func availability() []*experiments.Measure {
 			Title:   "availability for KIND",
 			Example: "yield(left+right, reads, during cut)",
 			Doc: "Availability, the share of requests that succeed within their deadline. The name is from Fox and Brewer (1999). Errors and unknown outcomes count as failures. To measure one endpoint, write it in place of `reads` or `writes`: `yield(users, home)`. " +
-				"For a period such as `during cut`, a request counts only if both its start and its deadline fall in that period. " +
+				"For a period such as `during cut`, where `cut` is the name of a fault, a request counts only if both its start and its deadline fall in that period. " +
 				"In a closed-loop workload (`closed`), each client waits for a response before it sends the next request. Such clients send fewer requests during an outage, so availability looks better than it is. " +
 				"If most failures are a client's first request after a fault, the result depends on the request rate per client, and the output says so."},
 		fulfilment(),
@@ -64,7 +64,7 @@ func availability() []*experiments.Measure {
 			Label:   "uptime of LOAD WHEN",
 			Title:   "uptime",
 			Example: "uptime(probe)",
-			Doc: "The share of time in which the service worked for its users. After a request succeeds, the service counts as up for that user until the user's next request. After a failure, it counts as down until then. The time before a user's first request is excluded, so set `measure.from` if users send requests rarely. " +
+			Doc: "The share of time in which the service worked for its users. After a request succeeds, the service counts as up for that user until the user's next request. After a failure, it counts as down until then. The time before a user's first request is excluded, so set `measure.from` (the start of the measurement) if users send requests rarely. " +
 				"This is user-uptime (Hauer et al., NSDI 2020). With one user who sends requests at fixed intervals (`users: 1, arrivals: constant`), it is what a monitoring probe would report."},
 		{Name: "worst-uptime", Args: []experiments.Arg{loadsArg, {Name: "window", Type: experiments.ArgSpan, Doc: "the length of the window, such as 10s"}}, Unit: experiments.Share, Evaluate: worstUptime, Gather: KeepLoads,
 			Clause:  "in the worst WINDOW, the clients of LOAD were served VALUE of the time",
@@ -78,13 +78,13 @@ func availability() []*experiments.Measure {
 			Label:   "outages of LOAD",
 			Title:   "outages",
 			Example: "outages(left, 1s, 3)",
-			Doc:     "The number of outages. An outage is a period of at least `tau` in which at least `k` requests are sent and none succeeds."},
+			Doc:     "The number of outages. An outage is a period of at least `tau` (by default 1s) in which at least `k` requests (by default 3) are sent and none succeeds."},
 		{Name: "downtime", Args: []experiments.Arg{loadsArg, tauArg, leastArg}, Unit: experiments.Span, Evaluate: downtime, Gather: gatherOutages,
 			Clause:  "the clients of LOAD were not served for VALUE",
 			Label:   "downtime of LOAD",
 			Title:   "downtime",
 			Example: "downtime(left, 1s, 3)",
-			Doc:     "The total duration of all outages. An outage lasts from its first failed request to the next successful one. It counts if it lasts at least `tau` and at least `k` requests were sent during it."},
+			Doc:     "The total duration of all outages. An outage lasts from its first failed request to the next successful one. It counts if it lasts at least `tau` (by default 1s) and at least `k` requests (by default 3) were sent during it."},
 		{Name: "rto", Args: []experiments.Arg{loadsArg, {Name: "fault", Type: experiments.ArgFault}, Percentile}, Unit: experiments.Recovery, Whole: true,
 			Evaluate: recoveryTimes, Values: recoveredTimes, Gather: gatherRecoveries,
 			Clause:  "the PERCENTILE time from fault FAULT until the clients of LOAD were served again was VALUE",

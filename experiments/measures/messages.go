@@ -21,7 +21,7 @@ func traffic() []*experiments.Measure {
 			Label:    "KINDS messages per operation of OF",
 			Title:    "KINDS messages per operation",
 			Example:  "messages(store)",
-			Doc: "The number of messages sent per operation, over the whole run including `measure.drain`. Background traffic such as heartbeats counts too. " +
+			Doc: "The number of messages sent per operation, over the whole run including the time after the last request (`measure.drain`). Background traffic such as heartbeats counts too. " +
 				"For a system, it counts the messages between the system's machines, and excludes client requests and responses. " +
 				"For workloads, it counts all messages on the network, so you must name every workload. " +
 				"Messages that a machine sends to itself do not count, nor do a link's duplicates and retransmissions."},

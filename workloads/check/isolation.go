@@ -24,7 +24,7 @@ const (
 // operations that have a Transaction, and no others.
 func Isolations() []Rule {
 	const (
-		always   = " The check looks for G0, G1a, G1b, G1c, incompatible orders, duplicates, garbage reads"
+		always   = " The check looks for these anomalies, which `nines explain anomalies` defines: G0, G1a, G1b, G1c, incompatible orders, duplicates, garbage reads"
 		snapshot = always + ", internal inconsistency, lost updates, write conflicts, G-single"
 	)
 	return []Rule{

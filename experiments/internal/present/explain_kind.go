@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/decode"
@@ -26,7 +27,7 @@ func (p *Page) introduce(c Catalog, s *experiments.System) {
 		in = intro.Plain(s)
 	}
 	p.screen(
-		func(p *Page) { p.Paragraphs(intro.CutAt(s.Doc, ". ", ".\n") + ".") },
+		func(p *Page) { p.Paragraphs(openingSentence(s) + ".") },
 		func(p *Page) { p.runnable(s.Kind, in.Example) },
 		func(p *Page) { p.mainKeys("main key", in.Main) },
 		func(p *Page) {
@@ -54,8 +55,10 @@ func (p *Page) readOn(c Catalog, s *experiments.System) {
 // system prints the introduction to a kind, followed by its full reference.
 func (p *Page) system(c Catalog, s *experiments.System) {
 	p.introduce(c, s)
-	p.Line("")
-	p.Paragraphs(s.Doc)
+	if rest := strings.TrimLeft(strings.TrimPrefix(s.Doc, openingSentence(s)), ". \n"); rest != "" {
+		p.Line("")
+		p.Paragraphs(rest)
+	}
 	p.params("parameter", s.New().Params())
 	p.verbs(s.Verbs)
 	if len(s.Events) > 0 {
@@ -90,4 +93,23 @@ func (p *Page) verbs(verbs []*ask.Verb) {
 	}
 	p.Line("")
 	p.Paragraphs("Operations that a workload can send: " + words.List(names, "and") + ".")
+}
+
+// openingSentence returns the sentence that says what a kind is, without its full stop.
+func openingSentence(s *experiments.System) string { return intro.CutAt(s.Doc, ". ", ".\n") }
+
+// withDefinitions appends to each name of a kind what it is, as in "multi (a store with several
+// primaries)". It does so only in the manual, whose readers may arrive at any section by a link.
+func (p *Page) withDefinitions(c Catalog, kinds []string) []string {
+	if p.markdownLevel == 0 {
+		return kinds
+	}
+	defined := slices.Clone(kinds)
+	for i, kind := range kinds {
+		if s := c.Registry.System(kind); s != nil && s.Doc != "" {
+			what := intro.CutAt(openingSentence(s), " (", ": ")
+			defined[i] = "`" + kind + "` (" + strings.ToLower(what[:1]) + what[1:] + ")"
+		}
+	}
+	return defined
 }

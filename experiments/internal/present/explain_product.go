@@ -106,7 +106,12 @@ func (p *Page) wholeProduct(one *product.Product) {
 	for _, d := range one.Differences {
 		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), differenceText(d)})
 	}
-	p.titledTable("Differences from the real product:", differences)
+	title := "Differences from the real product:"
+	if p.markdownLevel > 0 && one.Kind.Kind == "primary" {
+		title = "Differences from the real product. Among the model's keys, `elect` makes the primary hold a lock in a simulated " +
+			"coordination service, and `hear` says whether a majority or an external failover manager chooses a new primary:"
+	}
+	p.titledTable(title, differences)
 	var others []table.Row
 	for _, a := range one.Architectures {
 		others = append(others, table.Row{"  " + a.Title, a.Condition()})
@@ -114,7 +119,7 @@ func (p *Page) wholeProduct(one *product.Product) {
 	p.titledTable("These architectures are not modelled. If your settings select one, all verdicts are undecided:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
-		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Later cases override earlier ones, and the keys in your scenario override them all:")
+		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Each entry under `cases` applies if its condition (`when`) holds. Later entries override earlier ones, and the keys in your scenario override them all:")
 		p.indented(keys)
 	}
 }

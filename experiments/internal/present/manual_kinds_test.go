@@ -168,7 +168,11 @@ var kindHeadings = strings.NewReplacer(
 	"\nMeasures for this kind of system only:\n", "\n## Measures\n",
 	"\nDifferences from real products:\n", "\n## Differences from real products\n",
 	"\nExceptions to the laws that hold for every kind (see nines explain laws):\n",
-	"\n## Exceptions\n\nThe kind departs from [the laws](../interfaces.md#laws) in these cases:\n",
+	"\n## Exceptions\n\nTests check every kind for the same properties, [the laws](../interfaces.md#laws). For example, "+
+		"every key changes the simulation (effect), it does not matter which site fails (symmetry), no request fails without "+
+		"a fault (health), the system recovers after a fault (healing), and simulation cost grows linearly (proportion). "+
+		"Each entry names a law, the test case in which this kind departs from it, and the reason. In a test case, "+
+		"\"beside\" means \"set together with\", and `helper` is a placeholder name:\n",
 )
 
 func (r reference) kindPage(s *experiments.System) string {

@@ -122,7 +122,7 @@ func (c Catalog) measures() (all []Subject) {
 		if slices.ContainsFunc(measures[:i], same) {
 			continue
 		}
-		tell := func(p *Page) { p.measure(m, c.owners(same)) }
+		tell := func(p *Page) { p.measure(m, p.withDefinitions(c, c.owners(same))) }
 		all = append(all, Subject{"measure", "", m.Name, firstSentence(m.Doc), tell})
 		for _, name := range m.Synonyms {
 			if c.Registry.Measure(name, nil) == nil || c.Registry.Measure(name, nil) == m {
@@ -184,11 +184,11 @@ var unitWords = map[experiments.Unit]struct{ result, pooling string }{
 	experiments.Between:      {"a length of time", ""},
 	experiments.Recovery:     {"a length of time", ""},
 	experiments.Average: {"a length of time", "Without a percentile, it is the mean over all values in all runs. " +
-		"With a percentile, it is computed for each run and then averaged; for steady-state runs, it is computed over the values of all runs together."},
+		"With a percentile, it is computed for each run and then averaged; for steady-state runs (`run: steady`, one long observation without its warm-up), it is computed over the values of all runs together."},
 	experiments.Judgement: {"a verdict for each run: no violation found, violated, or undecided", ""},
 }
 
-const ofSums = "It is a ratio. For several runs, the sum of the numerators is divided by the sum of the denominators."
+const ofSums = "It is a ratio of two totals. For several runs, each total is summed over the runs before dividing."
 
 // topic is a help text about a concept or command, as opposed to an entry of the registry.
 type topic struct{ name, sentence, text string }

@@ -28,7 +28,7 @@ func Kind() *experiments.System {
 			"A write goes to the store, and by default then invalidates the cached key. A full cache evicts the least recently used key, and a crash empties it.\n\n" +
 			"Keys are sharded across the machines, as memcached clients do. " +
 			"While a machine is down, another machine takes over its keys, so some reads may be stale, for at most `ttl`. Multi-key operations are rejected. " +
-			"A `read-level` applies only to reads that miss. " +
+			"A caller's consistency level (`read-level`) applies only to reads that miss. " +
 			"With `edge: true`, the cache is a content delivery network (CDN): each site caches values separately for its own clients.",
 		Differences: []experiments.Difference{
 			{

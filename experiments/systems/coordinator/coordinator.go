@@ -29,7 +29,7 @@ func Kind() *experiments.System {
 		Kind: "coordinator",
 		Doc: "A coordination service like ZooKeeper (Hunt et al., 2010), replicated with Raft. It has sessions that expire, ephemeral " +
 			"and sequential nodes (znodes), and watches. Systems of kind `workers` use it for locks, leader election and group membership. A system " +
-			"of kind `primary` uses it for leader election if `elect` is set. Workloads can read and write its nodes through any server.",
+			"of kind `primary` uses it for leader election if its key `elect` names the coordinator. Workloads can read and write its nodes through any server.",
 		Differences: differences(),
 		Verbs:       protocol.Verbs,
 		Weak:        true,

@@ -19,7 +19,7 @@ func failoverDistance() *experiments.Measure {
 		Title:  "distance from the real cluster",
 		Doc: "How much the simulated failover times differ from those measured on a real etcd cluster. The real cluster ran etcd 3.4 " +
 			"with three members, and its leader was killed repeatedly. The value is the Kolmogorov–Smirnov distance between the two distributions of " +
-			"leaderless periods, from 0 (identical) to 1. Sampling noise inflates it, so a run needs hundreds of failovers. The clusters `default` " +
+			"leaderless periods, from 0 (identical) to 1. Sampling noise inflates it, so a run needs hundreds of failovers. The measured clusters `default` " +
 			"and `earlier` had a 100ms heartbeat, a 1s election timeout and no pre-vote. `fast` had 80ms and 400ms with pre-vote, and `fine` had " +
 			"40ms and 600ms without pre-vote.",
 		Check: func(_ *experiments.Scenario, args experiments.Arguments) error {

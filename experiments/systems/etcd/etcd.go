@@ -42,7 +42,7 @@ func Kind() *experiments.System {
 			{Product: "etcd", Text: "Members communicate over TCP. In the model a lossy link can drop a forwarded write, which then " +
 				"times out. Set `session: true` on the link to make it behave like TCP."},
 			{Product: "etcd", Text: "A member shortens its first election timeout when it starts. In the model it waits for a full " +
-				"timeout, except for the member that `first` names in a new group."},
+				"timeout, except for the member that the key `first` names as the initial leader in a new group."},
 			{Product: "etcd", Text: "Watches, leases, transactions, the revision history and the storage quota are not modelled."},
 		},
 		Verbs:    host.Verbs,

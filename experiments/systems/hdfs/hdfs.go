@@ -22,8 +22,8 @@ func Kind() *experiments.System {
 		Doc: "A distributed file system modelled on HDFS (Shvachko et al., 2010). Files are split into blocks, which " +
 			"DataNodes store as replicas or as erasure-coded fragments. A NameNode tracks where the blocks are, and re-replicates them " +
 			"after a failure. Use it to study durability, rack placement, repair time and NameNode failover.\n\n" +
-			"Each key of a workload is a file, which is read, replaced or deleted as a whole. Each site is a rack. Setting `coordinator` enables high " +
-			"availability, with two NameNodes and JournalNodes. The keys `card`, `uplink` and `core` under `links` limit the network bandwidth.\n\n" +
+			"Each key of a workload is a file, which is read, replaced or deleted as a whole. Each site is a rack. Setting `coordinator` to a ZooKeeper-like system enables high " +
+			"availability, with two NameNodes and JournalNodes. The keys `card`, `uplink` and `core` under `links` limit the network bandwidth of each machine, of each rack, and between all racks.\n\n" +
 			"Faults can target the roles `datanode`, `namenode`, `journalnode` and `controller`, as in `fs.namenode1`; `fs.leader` is the active NameNode. " +
 			"A run begins with all files in place and the first NameNode active.",
 		Differences: differences(),
@@ -90,7 +90,7 @@ func differences() []experiments.Difference {
 			"HDFS DataNodes follow the one with the highest transaction ID (txid). In the model they follow the one with the highest epoch.",
 		"HDFS DataNodes send a full block report every 6 hours. In the model they send one only after a restart, a failover, or a change to their disks.",
 		"Real disks seek between concurrent streams, and TCP slows down with distance and packet loss. In the model, streams " +
-			"share disks and network without such overhead: set `transfer` and `links.card` to speeds that you have measured.",
+			"share disks and network without such overhead: set `transfer` (disk) and `links.card` (network card) to speeds that you have measured.",
 		"An HDFS reader verifies a checksum for every 512 bytes. In the model the DataNode verifies one checksum per replica before sending " +
 			"it. HDFS's block scanner reads slowly and continuously. In the model it checks all replicas at once, and uses no bandwidth.",
 		"After a failover, HDFS deletes excess replicas only after the next full block reports, up to 6 hours later. In the model the NameNode " +

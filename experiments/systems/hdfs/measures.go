@@ -57,7 +57,7 @@ func rules() []*experiments.Measure {
 		}
 	}
 	progress := rule("replicated", "Checks that, after the last fault, every readable block returns to full replication "+
-		"on as many racks as `placement` requires. If too few racks are up, all racks that are up are enough. "+
+		"on as many racks as the key `placement` requires. If too few racks are up, all racks that are up are enough. "+
 		"The result is undecided while the NameNode may still finish the repairs, or while the block scanner has yet to detect bit rot. A "+
 		"run is not evaluated if it ends without a working NameNode, with a fault that obstructs re-replication, with missing blocks, or with too "+
 		"few DataNodes or too little space for all replicas. `nines hunt` applies this check to every `hdfs` system.", replicated)

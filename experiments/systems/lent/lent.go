@@ -60,7 +60,7 @@ func differences() []experiments.Difference {
 			Product: "Storj", ID: "single-broker", Direction: "pessimistic",
 			When: "hit(crash|kill|pause|amnesia:broker) > 0",
 			Text: "Storj's satellite consists of many machines and a replicated database. In the model the broker is one machine, whose " +
-				"network card carries all repair traffic. The broker's database survives every fault except `amnesia`, and has no bit rot.",
+				"network card carries all repair traffic. The broker's database survives every fault except `amnesia` (disk loss), and has no bit rot.",
 		},
 	}
 	for _, text := range []string{
@@ -78,16 +78,16 @@ func differences() []experiments.Difference {
 		"Storj also pays for client downloads, withholds part of a node's pay in its first months, and lets a node hand " +
 			"over its fragments before it leaves. None of that is modelled, and owners do not react to prices.",
 		"Storj nodes offer limited space, and usually upload more slowly than they download. In the " +
-			"model space is unlimited, and reads and writes share the bandwidth set in `line`.",
+			"model space is unlimited, and reads and writes share the bandwidth of the device's internet connection (`line`).",
 	} {
 		all = append(all, experiments.Difference{Product: "Storj", Text: text})
 	}
 	for _, text := range []string{
 		"Tahoe-LAFS has no broker, audits or payments. Its clients locate fragments (shares) by querying the servers, and a file is repaired only when a " +
-			"client checks it. The closest setting is `audit: 0s` with `repair.every`, but the model's broker remains a single point of failure.",
+			"client checks it. The closest setting is no audits (`audit: 0s`) with periodic repair (`repair.every`), but the model's broker remains a single point of failure.",
 		"If there are too few servers, Tahoe-LAFS puts several fragments (shares) on one server, provided that " +
 			"at least shares.happy servers hold distinct ones. In the model a device never holds two fragments of a file, " +
-			"so there must be at least `pieces` devices. shares.happy corresponds to `write`.",
+			"so there must be at least as many devices as fragments (`pieces`). shares.happy corresponds to the key `write`.",
 		"Tahoe-LAFS servers may delete fragments (shares) whose lease was not renewed. In the model a fragment stays until the broker orders its deletion.",
 	} {
 		all = append(all, experiments.Difference{Product: "Tahoe-LAFS", Text: text})

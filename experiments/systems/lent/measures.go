@@ -80,7 +80,7 @@ func ofFiles() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "readable", Unit: experiments.Share, Clause: "on average, VALUE of the files of SYSTEM were readable WHEN", Label: "readable files of SYSTEM WHEN",
 			Title: "readable files",
-			Doc: "The share of files that are readable, averaged over time. A file is readable if the broker is up and enough " +
+			Doc: "The share of files that are readable, averaged over time. A file is readable if the central broker, which tracks the fragments, is up and enough " +
 				"intact fragments are on running devices. Lost files count as unreadable, and a failed or stuck disk serves no fragments. " +
 				"This measure ignores the network: to see the effect of partitions and deadlines, add a workload."},
 			func(p *period) (float64, float64) { return p.area(p.Readable), p.area(p.Stored) }),
@@ -88,7 +88,7 @@ func ofFiles() []*experiments.Measure {
 			Clause: "the system SYSTEM lost VALUE files", Label: "files that SYSTEM lost",
 			Title: "files lost",
 			Doc: "How many files were permanently lost. A file is lost if too few intact fragments remain at the end of " +
-				"the run, whether or not the broker knows. A lost file still counts if it was overwritten later. An offline or crashed " +
+				"the run, whether or not the central broker, which tracks the fragments, knows. A lost file still counts if it was overwritten later. An offline or crashed " +
 				"device keeps its fragments. A fragment that the broker no longer tracks is treated as gone.",
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				a := accountOf(o, args)
@@ -100,7 +100,7 @@ func ofFiles() []*experiments.Measure {
 			func(p *period) (float64, float64) { return p.monthly(p.Lost), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "pieces", Unit: experiments.PerOperation, Counts: "pieces", Clause: "on average, the broker of SYSTEM considered VALUE fragments per file healthy WHEN", Label: "fragments per file that SYSTEM considers healthy WHEN",
 			Title: "healthy fragments per file",
-			Doc: "The mean number of erasure-coded fragments per file that the broker considers healthy, and pays for. Lost files " +
+			Doc: "The mean number of erasure-coded fragments per file that the network's central broker considers healthy, and pays for. Lost files " +
 				"are excluded. The broker can be wrong: some of these fragments may be on devices that have left or that cheat."},
 			func(p *period) (float64, float64) { return p.area(p.Paid) - p.area(p.Futile), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "repair-traffic", Unit: experiments.PerOperation, Counts: "times a month", Clause: "the monthly repair traffic of SYSTEM was VALUE times its stored data WHEN", Label: "monthly repair traffic of SYSTEM WHEN, as a multiple of its data",
@@ -116,13 +116,13 @@ func ofMoney() []*experiments.Measure {
 	return []*experiments.Measure{
 		ratio(experiments.Measure{Name: "price", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte in SYSTEM cost VALUE a month WHEN", Label: "price of a terabyte in SYSTEM for a month WHEN",
 			Title: "monthly price per terabyte",
-			Doc: "The price per terabyte-month that clients must pay to cover the broker's costs and margin. The costs are what the broker pays " +
+			Doc: "The price per terabyte-month that clients must pay to cover the costs and margin of the broker that runs the network. The costs are what the broker pays " +
 				"device owners, for storing the fragments that it considers healthy and for repair reads. Clients are not charged for lost files."},
 			func(p *period) (float64, float64) { return p.piece * p.costs() * (1 + p.prices.margin), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "earnings", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte lent to SYSTEM earned VALUE a month WHEN", Label: "earnings of a terabyte lent to SYSTEM for a month WHEN",
 			Title: "monthly earnings per terabyte lent",
 			Doc: "What device owners earn per month, for storage and repair reads, per terabyte of intact " +
-				"fragments that they hold. Earnings fall if devices are offline at night for longer than `grace`. Payments to " +
+				"fragments that they hold. Earnings fall if devices are offline at night for longer than `grace`, after which they are no longer paid. Payments to " +
 				"cheating devices for fragments that they do not hold are excluded: see `cheated`."},
 			func(p *period) (float64, float64) {
 				return p.costs() - float64(p.prices.storage*p.area(p.Cheated)), p.area(p.Good)

@@ -71,7 +71,7 @@ func differences() []experiments.Difference {
 		"In Kafka, one connection carries all partitions between two machines, and a broker serves that connection's requests one at a time. " +
 			"In the model, each partition has its own connections, and several requests can wait for their commits concurrently.",
 		"Kafka runs over TCP. " +
-			"nines also retransmits lost messages, except for the response to a producer: losing it breaks the connection, unless the link has `session: true`. " +
+			"nines also retransmits lost messages, except for the response to a producer: losing it breaks the connection, unless the link has `session: true` (reliable delivery). " +
 			"In the model, followers and consumers give up on an unresponsive broker after 1.5 s instead of 30 s.",
 		"Kafka has static membership, cooperative rebalancing, and 50 partitions for offsets. In the model, every rebalance stops the whole consumer group. " +
 			"A restarted consumer joins as a new member, and must wait for its old session to expire.",

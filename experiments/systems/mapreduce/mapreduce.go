@@ -20,7 +20,7 @@ func Kind() *experiments.System {
 			"tasks. Use it to study data locality, stragglers and recovery from worker failures.\n\n" +
 			"With `on: fs.datanode`, the workers run on the DataNodes of the system `fs`, so tasks can read their " +
 			"input locally. Otherwise the workers have their own machines, and read over the network. " +
-			"If the `hdfs` system sets `text`, jobs compute a real result, which `nines trace DIR --output SYSTEM` prints. Otherwise only data sizes are simulated.\n\n" +
+			"If the `hdfs` system holds a real text file (`text`), jobs compute a real result, which `nines trace DIR --output SYSTEM` prints. Otherwise only data sizes are simulated.\n\n" +
 			"Each operation of a workload submits a job on the file that its key addresses. The job is stopped at the " +
 			"workload's deadline. If nothing calls the system, it runs one job on file 0 at the start of the run. " +
 			"Faults can target the roles `worker` and `master`, as in `jobs.worker3`.",
@@ -63,7 +63,7 @@ func differences() []experiments.Difference {
 			"but is not stored: later jobs cannot read it, it uses no space, and it is not lost when DataNodes fail.",
 		"Hadoop tasks sort and merge in several passes, on the DataNode's disks. In the model each worker has one disk of its own, which never fills " +
 			"up. A map task writes its output once. A reduce task writes its input to disk and reads it back once if the input exceeds 700 MB.",
-		"In Hadoop each reduce task fetches from every worker. The model does the same for jobs on a real `text`, and for jobs in which " +
+		"In Hadoop each reduce task fetches from every worker. The model does the same for jobs on a real text file (`text`), and for jobs in which " +
 			"maps × reduces is at most 10,000. In larger jobs, one transfer represents the output of several workers, as long as they are up and " +
 			"reachable. Each worker still sends the same number of bytes, but a slow worker delays fewer reduce tasks.",
 		"Hadoop tasks can fail because of bad records or lack of memory, and the job then avoids that machine. In " +

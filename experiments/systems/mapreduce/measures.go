@@ -56,7 +56,7 @@ func allMeasures() []*experiments.Measure {
 				"It is undecided if the run ends while a job may still finish. It is always reported."},
 		{Name: "correct", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: correct, Example: "correct(jobs)",
 			Doc: "Checks that each finished job has the same output as a sequential run of the program. For the jobs " +
-				"`word-count` and `deal`, the lines of all output parts are sorted before the comparison. A job without real data " +
+				"`word-count` and `deal` (which distributes lines at random), the lines of all output parts are sorted before the comparison. A job without real data " +
 				"must have one output part per task. A run without a finished job is not evaluated."},
 	}
 }

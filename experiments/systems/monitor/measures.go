@@ -50,13 +50,13 @@ func measuresOfMonitors() []*experiments.Measure {
 			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM",
 			Title: "false alarms", Example: "false-alarms(prometheus)",
 			Doc: "How many pages were sent although users were hardly affected. It counts the failed requests of all workloads in the alert's look-back period. " +
-				"A page is a false alarm if fewer than `k` requests failed, or if the failed share was below both 1% and half the alert's threshold. " +
+				"A page is a false alarm if fewer requests failed than the argument `k` (by default 10), or if the failed share was below both 1% and half the alert's threshold. " +
 				"For an alert on slow requests, slow requests count as failed."},
 		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
 			Unit: experiments.Judgement, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: pagesInTime,
 			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
 			Doc: "Whether the person on call was paged in time for every outage. " +
-				"Each outage of a workload, or of one of its endpoints, that lasts longer than `within` must cause a page within that time. " +
+				"Each outage of a workload, or of one of its endpoints, that lasts longer than the argument `within` (by default 5m) must cause a page within that time. " +
 				"After a violation, `nines explain` shows what the alerts and the operator did."},
 	}
 	for _, m := range all {

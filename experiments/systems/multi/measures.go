@@ -27,14 +27,14 @@ func ownMeasures() []*experiments.Measure {
 			Clause: "the system SYSTEM turned away VALUE buyers while items were left",
 			Label:  "buyers that SYSTEM turned away while items were left",
 			Title:  "buyers turned away while items were left",
-			Doc: "How many buyers were told \"sold out\" while items were still unsold. This is the cost of `escrow`: one primary can " +
+			Doc: "How many buyers were told \"sold out\" while items were still unsold. This is the cost of dividing the stock among the primaries (`escrow`): one primary can " +
 				"run out while another still has stock. \"Sold out\" is a valid response, so it does not lower availability (`yield`)."},
 		{Name: "strong-convergence", Unit: experiments.Judgement, Evaluate: judgement(func(a *account) string { return a.diverged }),
 			Doc: "Whether replicas that have received the same updates have the same state (Shapiro et al., 2011). This is checked after " +
-				"every merge, against all earlier states of all replicas. Together with `converges`, it amounts to strong eventual consistency."},
+				"every merge, against all earlier states of all replicas. Together with the eventual consistency check `converges`, it amounts to strong eventual consistency."},
 		{Name: "exact-counts", Unit: experiments.Judgement, Check: only(protocol.Data.Counts), Evaluate: wrong,
 			Doc: "Whether each replica of a counter always counts each operation that it has received exactly once. A retry counts as " +
-				"the same operation. A disk failure can still destroy an increment before it is replicated, so check `lost` as well."},
+				"the same operation. A disk failure can still destroy an increment before it is replicated, so check the measure `lost` as well."},
 		{Name: "add-wins", Unit: experiments.Judgement, Check: only(isSet), Evaluate: wrong,
 			Doc: "Whether an add always wins over a concurrent remove in a replicated set. A remove cancels only the adds that it has " +
 				"observed. At all times, a replica must contain a key if and only if it has received an add of that key and no remove that cancels this " +

@@ -28,12 +28,12 @@ func Kind() *experiments.System {
 		Differences: []experiments.Difference{
 			{Product: "Lamport's Paxos", Text: "Proposers, acceptors and learners can be different machines. In the model each member has all three roles."},
 			{Product: "Lamport's Paxos", Text: "The algorithm does not specify how the leader is chosen. The model uses election " +
-				"timeouts, as Raft does; `proposers: any` comes closer to leaderless Paxos."},
+				"timeouts, as Raft does; `proposers: any`, which lets every member propose, comes closer to leaderless Paxos."},
 			{
 				Product: "Chubby", ID: "wiped-voter",
 				When: "shortest(amnesia) >= 0s and machines > 1",
 				Text: "A replica that has lost its disk does not vote until it has caught up. In the model it votes at once, so " +
-					"`amnesia` can lose a write, as with the kind `raft`.",
+					"`amnesia` (disk loss) can lose a write, as with the kind `raft`.",
 			},
 		},
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "Setting `voters` is always an error, because " +

@@ -104,7 +104,7 @@ func differences() []experiments.Difference {
 		{Product: kafka, Text: "Kafka's controller tracks the in-sync replica set and can promote any member of it. In the model only " +
 			"the primary knows that set, so a candidate needs enough votes to find every write that was acknowledged under `ack`."},
 		{Product: kafka, Text: "Kafka's min.insync.replicas counts the leader, so a value of 2 corresponds to `ack: one` with `in-sync` " +
-			"and `refuse: true`. Kafka's replicas acknowledge from memory; in the model they sync to disk first."},
+			"and `refuse: true` (reject writes while too few are in sync). Kafka's replicas acknowledge from memory; in the model they sync to disk first."},
 		{Product: mongo, Text: "MongoDB remembers the last retryable write of each session. In the model, `deduplicate` remembers a " +
 			"fixed number of recent operations across all clients."},
 		{
@@ -116,7 +116,7 @@ func differences() []experiments.Difference {
 			"`delayed.by`. A real point-in-time recovery fails if the archive ends before the recovery target. In the model it stops at the end of " +
 			"the archive, and the measure `lost` counts the missing writes."},
 		{Product: "HDFS", Text: "The two NameNodes keep their log on separate JournalNodes, so either can take over alone. In the model, " +
-			"with `elect`, the lock holder still needs the votes of the other machines."},
+			"with `elect` (election by a coordinator's lock), the lock holder still needs the votes of the other machines."},
 		{Product: "Akka", Text: "Akka's phi accrual detector approximates the normal distribution by a logistic curve, and has a fixed " +
 			"acceptable heartbeat pause (3s in a cluster). In the model the pause is derived from the timeout, unless you set `detector.pause`."},
 	}

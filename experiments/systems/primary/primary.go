@@ -29,7 +29,7 @@ func Kind() *experiments.System {
 		Kind: "primary",
 		Doc: "A key–value store with one primary, which accepts all writes and replicates them to standbys. If the primary stops sending " +
 			"heartbeats, a standby is promoted. Use it to study failover time, data loss and split brain in databases such as PostgreSQL, MySQL, " +
-			"Redis and MongoDB. The first machine starts as the primary, unless `elect` or `failback` is set. In keys and values such as " +
+			"Redis and MongoDB. The first machine starts as the primary, unless an external coordinator chooses it (`elect`) or a preferred machine takes over (`failback`). In keys and values such as " +
 			"`min-backups` and `reads: backup`, the word backup means a standby.",
 		Differences: differences(),
 		Facts:       []string{backlogWrites, backlogSeconds, preferredFollows, preferredPassedOver, promotionRefused, transfersOrdered, transfersObeyed},

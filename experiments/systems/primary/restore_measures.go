@@ -31,7 +31,7 @@ func measuresOfRestores() []*experiments.Measure {
 			Title:   "time to restore the data",
 			Example: "restore-time(store, oops)",
 			Doc: "The median time from a fault that destroys data until the store serves the restored data. It includes detection, " +
-				"download and log replay. It can be longer than `rto`, which ends once requests succeed, even if they use other keys or find the deleted " +
+				"download and log replay. It can be longer than the clients' recovery time (`rto`), which ends once requests succeed, even if they use other keys or find the deleted " +
 				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored)."},
 	}
 }

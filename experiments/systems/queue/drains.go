@@ -22,7 +22,7 @@ func drains() *experiments.Measure {
 			"Take the time from the end of that fault to the end of the run: the check holds if the queue is empty at any moment in the second half of it. " +
 			"Dead letters do not count.\n\n" +
 			"The check is violated if a message is stuck: no worker has it, it has not been delivered for more than twice the visibility timeout, and the queue is idle or delivering newer messages. " +
-			"Otherwise the result is undecided: the queue is overloaded, or the run needs a longer `measure.drain`. " +
+			"Otherwise the result is undecided: the queue is overloaded, or the run needs more time after the last request (`measure.drain`). " +
 			"A run is not checked if a fault never ends, or if the queue has no consumer. `nines hunt` applies this check to every queue.",
 	}
 }
@@ -111,7 +111,7 @@ func drainTime() *experiments.Measure {
 			"Messages that a worker is processing count as still in the queue, but dead letters do not.\n\n" +
 			"If the queue is not empty when a run ends, that run's time is unknown, so the mean cannot meet an expectation that sets an upper limit. " +
 			"Percentiles treat such a run as censored, that is, as longer than was observed (Kaplan and Meier, 1958). " +
-			"No messages arrive during `measure.drain`, so make the measurement itself last until the queue is empty.",
+			"No messages arrive during `measure.drain` (the extra time at the end of a run), so make the measurement itself last until the queue is empty.",
 	}
 }
 

@@ -50,7 +50,7 @@ func differences() []experiments.Difference {
 		{Product: "RabbitMQ", Text: "RabbitMQ's defaults differ: it drops a message at the delivery limit, requeues immediately, and takes longer to detect a failed leader. " +
 			"Use `kind: rabbitmq` to get its defaults and settings."},
 		{Product: "RabbitMQ", Text: "Any RabbitMQ node accepts a published message, and holds it while there is no leader. In the model, clients must find the leader. " +
-			"Unless `poll` is set, a leader that loses its majority steps down."},
+			"Unless `poll` (RabbitMQ's failure detector interval) is set, a leader that loses its majority steps down."},
 		{Product: "RabbitMQ", Text: "A quorum queue redelivers requeued messages in the order in which they were returned, and some versions put them at the back of the queue. " +
 			"In the model, they keep their original position. " +
 			"The exception is a message refused by a worker that is down: it is hidden for a second, so newer messages overtake it."},

@@ -113,7 +113,7 @@ func differences() []experiments.Difference {
 		{Product: cassandra, Text: "Token-aware drivers send each request to a replica of its key. In the model each user sticks to one " +
 			"coordinator, so reads at level `one` tend to go to the same replica each time."},
 		{Product: cassandra, Text: "Cassandra purges tombstones during compaction, some time after gc_grace_seconds. The model purges " +
-			"them at most one `probe` interval after `tombstone-grace`."},
+			"them at most one housekeeping interval (`probe`) after `tombstone-grace`."},
 		{Product: cassandra, Text: "Lightweight transactions, counters, range reads, and machines that join or leave the ring are not modelled."},
 		{
 			Product: cassandra, ID: "bootstrap", Direction: "pessimistic",
@@ -121,7 +121,7 @@ func differences() []experiments.Difference {
 			Text: "A replacement node streams its data before it serves. In the model it serves at once, so more reads are stale.",
 		},
 		{Product: dynamo, Text: "Dynamo tracks concurrent writes with version vectors, and the application merges them. In the model the " +
-			"latest timestamp wins. To keep concurrent versions, use the kind `multi`."},
+			"latest timestamp wins. To keep concurrent versions, use the multi-primary kind `multi`."},
 		{Product: dynamo, Text: "Dynamo uses sloppy quorums and anti-entropy. In the model both are off by default: set `hints: sloppy` and `anti-entropy`."},
 	}
 }

@@ -31,7 +31,7 @@ func Kind() *experiments.System {
 			"consensus), and `transfer` moves the leadership.",
 		Differences: []experiments.Difference{
 			{Product: "Ongaro's Raft", Text: "Each client has a session, so a retry is never applied twice. In the model a retry is " +
-				"applied again, unless `deduplicate` remembers the first attempt."},
+				"applied again, unless the key `deduplicate` remembers the first attempt."},
 			{Product: "Ongaro's Raft", Text: "Joint consensus can change several members at once, and snapshots are sent in chunks. In " +
 				"the model, members change one at a time, and a snapshot is one message."},
 			{Product: "Consul", Text: "Consul's followers forward requests to the leader. In the model they redirect the client, so a " +

@@ -61,7 +61,7 @@ func measuresOfArrays() []*experiments.Measure {
 			Title:   "bytes lost",
 			Example: "lost(array)",
 			Doc: "How many bytes were lost during the run, because too many disks had failed or because of a latent sector error. " +
-				"The array is assumed to be full. Use the fault `fail` to destroy disks; `amnesia` only crashes the controller."},
+				"The array is assumed to be full. Use the fault `fail` to destroy disks; the fault `amnesia`, which wipes the disks of other kinds, only crashes the controller."},
 		{Name: "nomdl", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "bytes/TB", Whole: true, Evaluate: nomdl,
 			Clause:  "the system SYSTEM lost VALUE bytes per terabyte stored",
 			Label:   "bytes lost per terabyte of SYSTEM",

@@ -24,7 +24,7 @@ func measuresOfSagas() []*experiments.Measure {
 		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
 			Doc: "Checks that every order of a saga is either fully applied or fully undone at the end of the run. Optional calls are ignored.\n\n" +
-				"A completed order must hold exactly one unit at each ledger that its steps and messages reach. Any other order must hold none. " +
+				"A completed order must hold exactly one unit (an item, payment or booking) at each ledger that its steps and messages reach. Any other order must hold none. " +
 				"In other stores, the writes of a completed order must survive, and a non-idempotent write, such as an append, " +
 				"must be applied exactly once. The writes of any other order must be followed by their compensation. " +
 				"A step that reaches no store is evaluated from its responses: success counts as applied once.\n\n" +
@@ -36,7 +36,7 @@ func measuresOfSagas() []*experiments.Measure {
 			Doc: "Checks that the saga's orchestrator finishes every order that it knows of, including publishing " +
 				"its messages. It is violated if, after all faults have ended, an order is not worked on for twice as long as " +
 				"timeouts and backoff allow, or stays unfinished for twenty times that long. " +
-				"Any other unfinished order makes the result undecided: raise `measure.drain`. A run in which " +
+				"Any other unfinished order makes the result undecided: raise `measure.drain`, the time simulated after the last request. A run in which " +
 				"a fault never ends is not evaluated. `nines hunt` applies this check to every saga."},
 		judge.LostMeasure("orders", "An order is lost if it was not declined and is missing from the orchestrator's log at "+
 			"the end of the run. An orchestrator without a log (`durable: false`) loses only its unfinished orders."),
@@ -44,7 +44,7 @@ func measuresOfSagas() []*experiments.Measure {
 			Clause: "the run left VALUE orders half done in SYSTEM WHEN", Label: "stuck orders in SYSTEM WHEN",
 			Title: "stuck orders", Example: "stuck(orders)",
 			Doc: "How many orders are left partially applied at the end of the run. Such an order is unfinished, or completed with an " +
-				"effect missing, or failed with an effect that was not undone. Set `measure.drain` to give orders time to finish. " +
+				"effect missing, or failed with an effect that was not undone. Set `measure.drain`, the time simulated after the last request, to give orders time to finish. " +
 				"An order is counted in the period in which it began."},
 		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate, Follow: judge.NewWork,
 			Clause: "VALUE of the orders in SYSTEM WHEN were left half done", Label: "stuck orders in SYSTEM WHEN",

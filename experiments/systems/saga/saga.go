@@ -34,13 +34,13 @@ func Kind() *experiments.System {
 			"checks inspect its actual effects there.",
 		Differences: []experiments.Difference{
 			{Product: "Temporal", Text: "Temporal retries every activity indefinitely by default: set " +
-				"`persist: true` to match. It detects a failed worker through the activity's timeout. In the model the " +
+				"`persist: true` on each step to match. It detects a failed worker through the activity's timeout. In the model the " +
 				"orchestrator makes the calls itself, and repeats them as soon as it has a leader again."},
 			{Product: "Temporal", Text: "A Temporal workflow is code, with branches, timers and parallel activities. In the model the steps " +
 				"are a list. Temporal can restart a failed workflow under the same ID; in the model a retry receives the original failure."},
 			{Product: "Apache Seata", Text: "Seata's TCC mode confirms each step, and holds no database lock between try and confirm. The " +
-				"closest model is a saga whose ledgers have `undo: fenced`. Seata's XA mode corresponds to `protocol: two-phase`."},
-			{Product: "Debezium", Text: "Debezium's outbox relay tails the database log: set `relay: 0s` to match. " +
+				"closest model is a saga whose ledgers have `undo: fenced`, which rejects a request that arrives after its undo. Seata's XA mode corresponds to `protocol: two-phase`."},
+			{Product: "Debezium", Text: "Debezium's outbox relay tails the database log: set the outbox polling interval `relay: 0s` to match. " +
 				"Debezium is a separate process; in the model the relay crashes and restarts with the orchestrator."},
 			{Product: "Eventuate", Text: "Eventuate also supports choreographed sagas, in which services react to each other's events. In the model " +
 				"nothing calls back to the orchestrator, so a step that goes through a queue or a log is complete once its message is acknowledged."},

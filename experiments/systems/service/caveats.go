@@ -122,7 +122,7 @@ var differences = []experiments.Difference{
 	{Product: "nginx", Text: "nginx's limit_req returns 503, and can delay a burst of requests. " +
 		"The rate limiter in nines never delays requests, and returns 429 unless you set `rate-limit.status`. " +
 		"nginx also reads a whole request before forwarding it: set `buffer: true` to model that."},
-	{Product: "Netflix concurrency-limits", Text: "The library's Vegas algorithm re-measures its no-load latency while still under load, so that baseline drifts upwards. " +
+	{Product: "Netflix concurrency-limits", Text: "Netflix's Vegas algorithm re-measures its no-load latency while still under load, so that baseline drifts upwards. " +
 		"nines lowers the concurrency limit while it takes this measurement."},
 	{Product: "HAProxy", Text: "`proxy: haproxy` does not model fastinter, observe, slowstart, or the queue of requests that exceed maxconn."},
 	{

@@ -19,7 +19,7 @@ func NodePool() *experiments.System {
 		Kind: "node-pool",
 		Doc: "Kubernetes nodes or Docker hosts that several services share. Use it to see what happens when pods fail together, or have no node to move to. " +
 			"A crash, pause, network partition or drain of a node affects all pods on it.\n\n" +
-			"To run a service with `deploy` on the pool, set `on: POOL`, or `on: POOL.ZONE` as a node selector. " +
+			"To run a Kubernetes Deployment (a service with `deploy`) on the pool, set `on: POOL`, or `on: POOL.ZONE` as a node selector. " +
 			"The scheduler spreads pods according to their anti-affinity, and never rebalances them. A pod that fits on no node stays pending. " +
 			"A workload that calls the pool itself only pings its nodes.",
 		Differences: []experiments.Difference{

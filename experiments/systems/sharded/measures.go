@@ -45,7 +45,7 @@ func ofTransactions() []*experiments.Measure {
 			Clause: "VALUE of the transactions of SYSTEM ended in CAUSE aborts WHEN", Label: "transactions of SYSTEM that end in CAUSE aborts WHEN",
 			Title: "transactions that end in CAUSE aborts", Example: "abort-rate(db)",
 			Doc: "The share of transactions that were aborted, among those whose outcome a coordinator knows. Each attempt counts as a " +
-				"transaction, and so does a standalone read or write, including the final read of a workload's `schedule`. See `aborts` for the causes."},
+				"transaction, and so does a standalone read or write, including the final read of a workload's `schedule` of scripted transactions. See `aborts` for the causes."},
 		{Name: "lock-waits", Args: plain, Unit: experiments.Count, Counts: "statements", Whole: true,
 			Evaluate: func(o *observation, args arguments) quantity {
 				return quantity{Unit: experiments.Count, Num: int64(len(waits.Values(o, args)))}
@@ -63,7 +63,7 @@ func ofTransactions() []*experiments.Measure {
 			},
 			Evaluate: number, Clause: "the key KEY of SYSTEM held VALUE at the end", Label: "final value of key KEY of SYSTEM",
 			Title: "number at key KEY", Example: "number(db, x)",
-			Doc: "The final value of a key, as returned by its last committed read. A workload's `schedule` " +
+			Doc: "The final value of a key, as returned by its last committed read. A workload's `schedule` of scripted transactions " +
 				"ends with such a read. The measure has no value if that read missed a committed write."},
 		{Name: "shard-load", Args: []experiments.Arg{measures.System, {Name: "shard", Type: experiments.ArgCount, Optional: true, Doc: "the number of the shard, starting at 1; default: the busiest shard"}, measures.When},
 			Unit: experiments.Share, Whole: true, Check: checkShard, Evaluate: load,

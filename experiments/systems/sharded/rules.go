@@ -42,7 +42,7 @@ func rules() (all []*experiments.Measure) {
 			Label: "no transaction of SYSTEM stays in doubt", Example: "resolves(db)",
 			Doc: "Checks that no transaction is still in doubt (prepared, with unknown outcome) at the end of the run. It is violated if, after " +
 				"all faults have ended, a transaction stays in doubt ten times as long as timeouts, elections and recovery should take. " +
-				"After a shorter time the result is undecided: raise `measure.drain`. A run in which a fault " +
+				"After a shorter time the result is undecided: raise `measure.drain`, the time simulated after the last request. A run in which a fault " +
 				"never ends is not evaluated. `nines hunt` applies this check to every `sharded` system."},
 	)
 }

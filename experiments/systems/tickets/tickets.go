@@ -40,7 +40,7 @@ func Kind() *experiments.System {
 			Doc:     "How many clients got a ticket that another client already had.",
 		}, judge.LostMeasure("tickets", "A ticket is lost if the disk of the lock server (`keeper`) no longer records that it was issued.")},
 		Exceptions: []experiments.Exception{
-			{Law: experiments.Health, Case: "over regions", Reason: "The keeper does not queue lock requests: it rejects a clerk while " +
+			{Law: experiments.Health, Case: "over regions", Reason: "The keeper (the lock server) does not queue lock requests: it rejects a clerk (a ticket server) while " +
 				"another clerk holds the lock. A distant clerk holds the lock for a whole round trip, so requests are rejected even under light load."},
 			{Law: experiments.Proportion, Case: "at ten times the load", Reason: "When a fault slows the lock down, a higher load makes " +
 				"more requests find the lock taken. Each rejected client then retries until its deadline."},
@@ -52,7 +52,7 @@ func Kind() *experiments.System {
 	}
 }
 
-const oneKeeper = "There is only one keeper, to keep the protocol simple enough for a lesson. No tickets are issued while its site is " +
+const oneKeeper = "There is only one keeper (the lock server), to keep the protocol simple enough for a lesson. No tickets are issued while its site is " +
 	"down. For a replicated lock, use the kind `workers`."
 
 // model hands out each ticket once. Its state is whether a ticket is taken.
