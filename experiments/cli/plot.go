@@ -40,7 +40,8 @@ figures are drawn.
 
 SVG figures follow the viewer's light or dark theme. --width column and --width
 page size figures for a journal, so that their text is as large as the surrounding
-text. --width slide sizes them for a slide. --title, --x-label, --y-label, --name
+text. --width slide sizes them for a slide, and shows the scenario's labels instead
+of the names of variants, workloads and faults. --title, --x-label, --y-label, --name
 and --caption replace labels, as the keys of a figure in the scenario do. For the
 figure of year, find or spof, only the caption can be replaced.`,
 		Example: `  nines plot results/latest --format pdf,png
@@ -89,17 +90,21 @@ func (a *app) plot(dir string, f *plotFlags) error {
 	}
 	result.File, file.Figures = &file, f.labels.apply(file.Figures)
 	drawn, missing := figures.DrawIn(a.language, &result)
+	pictures := drawn
+	if f.style.Width == plots.Slide { // an audience does not know the names in the scenario
+		pictures, _ = figures.DrawNamed(a.language, &result, displayNames(a.language, &file))
+	}
 	for _, remark := range figures.Remarks(missing) {
 		a.say("%s", remark)
 	}
-	if remark := figures.Unreadable(drawn, f.formats); remark != "" {
+	if remark := figures.Unreadable(pictures, f.formats); remark != "" {
 		a.say("%s", remark)
 	}
 	into, within := f.folder, ""
 	if into == "" {
 		into, within = stored.Dir, results.PlotsDir
 	}
-	files, err := f.draw(a.language, stored, drawn, within)
+	files, err := f.draw(a.language, stored, drawn, pictures, within)
 	if err != nil {
 		return err
 	}
@@ -146,14 +151,21 @@ func replacesStored(dir string, files []keptFile) bool {
 const redrawnDir = "redrawn"
 
 // draw returns the files that the flags ask for. The figures are in the folder within.
-func (f *plotFlags) draw(l report.Language, s *results.Stored, drawn []figures.Drawn, within string) (files []keptFile, err error) {
-	for _, d := range drawn {
-		d.Name = path.Join(within, d.Name)
-		some, err := drawFiles(d, f.formats, f.style)
-		if err != nil {
-			return nil, err
+// CSV files are made from drawn, and the other formats from pictures, which may have display names.
+func (f *plotFlags) draw(l report.Language, s *results.Stored, drawn, pictures []figures.Drawn, within string) (files []keptFile, err error) {
+	for i := range drawn {
+		for _, format := range f.formats {
+			d := pictures[i]
+			if format == figures.CSV {
+				d = drawn[i]
+			}
+			d.Name = path.Join(within, d.Name)
+			some, err := drawFiles(d, []figures.Format{format}, f.style)
+			if err != nil {
+				return nil, err
+			}
+			files = append(files, some...)
 		}
-		files = append(files, some...)
 	}
 	if f.style != (plots.Style{}) || f.labels.given() || !slices.Equal(f.formats, figures.Kept) {
 		return files, nil

@@ -10,7 +10,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
 	"nines/plots"
 
 	"github.com/spf13/pflag"
@@ -80,4 +82,19 @@ func (a *app) remarkOnNames(curves *present.Curves, names map[string]string) {
 			a.say("nothing in the figures is called %q, so it is not renamed", old)
 		}
 	}
+}
+
+// displayNames returns the translated labels of a scenario, by name.
+func displayNames(l language.Language, f *experiments.File) map[string]string {
+	labels, display := course.LabelsOf(f.Tree), make(map[string]string)
+	for _, part := range []map[string]string{labels.Variants, labels.Load, labels.Faults} {
+		for name, label := range part {
+			if _, isAmbiguous := display[name]; isAmbiguous { // such as a variant named after its fault
+				display[name] = name
+			} else {
+				display[name] = l.Label(label)
+			}
+		}
+	}
+	return display
 }

@@ -48,8 +48,11 @@ func Remarks(missing []Missing) (remarks []string) {
 // Draw draws what the scenario asks for, in its order, and says what of it
 // these runs do not show. It depends on the runs alone: what is drawn from a
 // results folder is the same to the byte. A figure without a kind only takes a number.
-func Draw(r *run.Result) (drawn []Drawn, missing []Missing) {
-	a := &artist{Result: r, hash: document.Hash(r.File.Tree)[:hashLength], names: make(map[string]bool), renamed: make(map[string]bool)}
+func Draw(r *run.Result) (drawn []Drawn, missing []Missing) { return drawWith(r, nil) }
+
+// drawWith is Draw with display names; see DrawNamed.
+func drawWith(r *run.Result, display map[string]string) (drawn []Drawn, missing []Missing) {
+	a := &artist{Result: r, display: display, hash: document.Hash(r.File.Tree)[:hashLength], names: make(map[string]bool), renamed: make(map[string]bool)}
 	if slices.ContainsFunc(r.File.Figures, func(f experiments.Figure) bool { return f.Title != "" }) {
 		a.caveats, _ = report.Caveats(r).Split() // only on demand, because it may repeat first runs
 	}
@@ -73,9 +76,10 @@ const hashLength = 8
 type artist struct {
 	*run.Result
 	hash    string
-	names   map[string]bool // of files, taken
-	renamed map[string]bool // names that an author has replaced
-	caveats caveat.List     // that could overturn what a title says
+	display map[string]string // display names, by name
+	names   map[string]bool   // of files, taken
+	renamed map[string]bool   // names that an author has replaced
+	caveats caveat.List       // that could overturn what a title says
 	drawn   []Drawn
 	missing []Missing
 }

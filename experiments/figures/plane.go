@@ -82,7 +82,7 @@ func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Plane{
 		Title: title, Caption: caption, Provenance: origin, Arrows: arrows,
-		Before: string(before) + p.Fault, During: string(during) + p.Fault,
+		Before: string(before) + p.displayed(p.Fault), During: string(during) + p.displayed(p.Fault),
 		Yield: yield.Label(), Wrong: wrong.Measure.Name,
 	})
 }

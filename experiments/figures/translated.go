@@ -9,7 +9,13 @@ import (
 // DrawIn is like Draw, with titles, labels and captions in a language; nil is English.
 // The names of the files and the tables of the data stay as they are.
 func DrawIn(l report.Language, r *run.Result) (drawn []Drawn, missing []Missing) {
-	drawn, missing = Draw(r)
+	return DrawNamed(l, r, nil)
+}
+
+// DrawNamed is like DrawIn, with display names for variants, workloads and faults, also in the
+// tables of the data. A figure's own names take precedence.
+func DrawNamed(l report.Language, r *run.Result, display map[string]string) (drawn []Drawn, missing []Missing) {
+	drawn, missing = drawWith(r, display)
 	if l == nil || l.Tag() == (report.English{}).Tag() {
 		return drawn, missing
 	}

@@ -57,7 +57,7 @@ func (p *picture) withUnit(own, usual string) string {
 // rename puts the author's names in the place of whole names in a text, longer ones first.
 func (p *picture) rename(text string) string {
 	if len(p.Labels.Names) == 0 {
-		return text
+		return p.displayed(text)
 	}
 	names := slices.SortedFunc(maps.Keys(p.Labels.Names), func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) })
 	var b strings.Builder
@@ -71,7 +71,19 @@ func (p *picture) rename(text string) string {
 		b.WriteString(p.Labels.Names[names[i]])
 		at, p.renamed[names[i]] = at+len(names[i]), true
 	}
-	return b.String()
+	return p.displayed(b.String())
+}
+
+// displayed replaces a name by its display name if it is the whole text or is quoted. Elsewhere,
+// a name such as reads may be an ordinary word.
+func (p *picture) displayed(text string) string {
+	parts := strings.Split(text, `"`)
+	for i, part := range parts {
+		if p.Labels.Names[part] == "" {
+			parts[i] = cmp.Or(p.display[part], part)
+		}
+	}
+	return strings.Join(parts, `"`)
 }
 
 // standsAt tells whether a name begins at a byte of a text, and is no part of a longer one.
