@@ -204,6 +204,9 @@ func (g *grading) tell(one graded) error {
 	for _, reason := range slices.Concat(one.Reasons, one.Remarks) {
 		p.Line("    %s", reason)
 	}
+	if one.Status == grade.Refused {
+		p.Line("    %s %s", g.language.Text("Only these values may be changed:"), strings.Join(course.ChallengeOf(g.file).May, ", "))
+	}
 	return p.Print()
 }
 

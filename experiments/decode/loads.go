@@ -490,7 +490,7 @@ func (g *loading) reachable(entry document.Entry) {
 	}
 	for i, step := range l.Script {
 		if slices.Contains(g.named.sites, step.Site) && asked(step.Site) == 0 {
-			g.Errorf(entry.Value.Get("script").Items[i].Get("site"), "system %q has no machine at site %q that clients can call%s", l.Calls, step.Site, why)
+			g.Errorf(entry.Value.Get("script").Items[i].Get("site"), "system %q has no machine at site %q that the clients there can call%s", l.Calls, step.Site, why)
 		}
 	}
 }

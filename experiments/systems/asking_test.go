@@ -449,7 +449,7 @@ func TestWhoStaysAtASiteNeedsTheBalancerThere(t *testing.T) {
 	for load, want := range map[string]string{
 		"at: A, pinned: true, open: 10/s":       "",
 		"at: B, pinned: true, open: 10/s":       "system \"web\" has no machine at site \"B\" that the clients there can call: its load balancer is at site \"A\"",
-		"script: [{at: 1s, site: B, write: 7}]": "system \"web\" has no machine at site \"B\" that clients can call: its load balancer is at site \"A\"",
+		"script: [{at: 1s, site: B, write: 7}]": "system \"web\" has no machine at site \"B\" that the clients there can call: its load balancer is at site \"A\"",
 	} {
 		_, err := decode.File("web.yaml", []byte(`
 sites: {A: 1, B: 1}

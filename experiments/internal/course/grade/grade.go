@@ -144,7 +144,7 @@ func (g *Grade) add(goal Goal, status run.Status) {
 	if status == run.Met {
 		return
 	}
-	g.Reasons = append(g.Reasons, line(fmt.Sprintf("%s %s, found %s", goal.Name(), [...]string{run.Undecided: "is undecided", run.Failed: "is not met"}[status], goal.Found)))
+	g.Reasons = append(g.Reasons, line(fmt.Sprintf("%s %s (result: %s)", goal.Name(), [...]string{run.Undecided: "is undecided", run.Failed: "is not met"}[status], goal.Found)))
 	if status == run.Failed {
 		g.Status = Failed
 	} else if g.Status == Passed {

@@ -65,7 +65,7 @@ var sentences = [][2]string{
 	{"the machine was up, the partition was not healed, and there was no answer: too few replicas answered",
 		"机器在运行，网络分区尚未结束，而请求没有得到结果：应答的副本太少"},
 	{"line 7: faults.cut.for may not be changed: 20s → 0s", "第 7 行：不允许修改 faults.cut.for：20s → 0s"},
-	{"cut: yield(left, during cut) >= 99% is not met, found 0%", "未满足试验 cut 的 yield(left, during cut) >= 99%，实际为 0%"},
+	{"cut: yield(left, during cut) >= 99% is not met (result: 0%)", "未满足试验 cut 的 yield(left, during cut) >= 99%，实际为 0%"},
 	{"store.A1 is down already", "store.A1 已经宕机"},
 	{"balancer: rto", "balancer：恢复服务"}, // the variant, not the role
 	{"theory: 3 of 3 formulas agree", "理论：3 个解析解中 3 个一致"},
