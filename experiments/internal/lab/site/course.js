@@ -7,6 +7,7 @@ import { pick, say } from "./texts.js";
 export class Course {
   #predicted = 0; // the choice, from 1
   #revealed = false;
+  verdict = ""; // whether the prediction is right, for the last stop of the tour
 
   /** @param {{render: () => void}} page */
   constructor(page) {
@@ -58,6 +59,7 @@ export class Course {
     setText(byId("conclusion"), open && outcome ? pick(outcome.conclusion) : "");
     fill(byId("estimates"), open && estimates, () => (open ? numbers(estimates) : []));
     byId("question").hidden = !question;
+    this.verdict = "";
     if (question) this.#showQuestion(question, outline.changed, outcome);
     const lesson = outline ? pick(outline.lesson) : "";
     fill(byId("setting"), !question && lesson, () => (question ? [] : paragraphs(lesson).slice(0, 1))); // a question describes the setting itself
@@ -70,7 +72,9 @@ export class Course {
    * @param {Question} question @param {boolean} changed @param {Outcome | null} outcome
    */
   #showQuestion({ ask, choices, answer, because }, changed, outcome) {
-    const answered = this.#revealed && (changed || outcome?.met !== false);
+    const holds = changed || outcome?.met !== false;
+    const answered = this.#revealed && holds;
+    if (holds && this.#predicted > 0) this.verdict = this.#predicted === answer ? say("right") : say("wrong");
     setText(byId("ask"), pick(ask));
     fill(byId("choices"), [choices, answered && answer], () => choices.map((choice, i) => {
       const input = Object.assign(element("input"), { type: "radio", name: "choice", value: i + 1 });
@@ -80,7 +84,7 @@ export class Course {
     byId("reveal").hidden = this.#revealed;
     /** @type {(string | false | null)[]} */
     let words = [this.#predicted ? say("predicted") : say("predict")];
-    if (answered) words = [this.#predicted > 0 && (this.#predicted === answer ? say("right") : say("wrong")), pick(because), changed && say("asOpened")];
+    if (answered) words = [this.verdict, pick(because), changed && say("asOpened")];
     else if (this.#revealed) words = [say("noAnswer")];
     setText(byId("feedback"), words.filter((each) => each).join(" "));
   }

@@ -320,6 +320,7 @@ const tour = new Tour(player, {
   restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []),
   search: () => (runs.surveying || state.textError ? render() : runs.follow()),
   finish: () => course.finish(),
+  verdict: () => course.verdict,
   nextLesson,
 });
 const panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.enqueueRestart((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });

@@ -11,6 +11,7 @@ import { language, pick, say } from "./texts.js";
  * @property {() => Promise<void>} restore goes back to the runs that the tour describes
  * @property {() => void} search goes on with runs that were stopped
  * @property {() => void} finish shows the answer and the challenge
+ * @property {() => string} verdict says whether the student's prediction was right; empty without one
  * @property {() => Lesson | undefined} nextLesson
  */
 
@@ -134,6 +135,7 @@ export class Tour {
     const count = moments.length - missing.length;
     const unseen = spotlight(stop, outline.shown);
     const remarks = [
+      this.#isAtEnd() && this.page.verdict(),
       outline.changed && say("tourEdited"),
       unseen.length > 0 && !this.player.replaying && say("tourUnseen", unseen.join(", ")),
       this.#isAtEnd() && missing.length > 0 && say("tourMissing", missing.join(", ")),
