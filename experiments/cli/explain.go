@@ -102,6 +102,10 @@ func (a *app) explain(name string, c *choice) error {
 	if c.isMade() {
 		return misused("--variant, --point and --replication choose runs of a results folder, and %s is %s", name, words.A(found[0].What()))
 	}
+	isLesson := func(s present.Subject) bool { return s.What() == "scenario" }
+	if i := slices.IndexFunc(found, isLesson); i > 0 && a.language == language.Chinese && found[0].Kind == "topic" {
+		found[0], found[i] = found[i], found[0] // lessons are translated, and topics are not
+	}
 	p := a.page()
 	p.Verbose, p.OneScreen = c.verbose, a.wantsOneScreen() && !c.verbose
 	p.Explain(a.catalog(), found)

@@ -1,5 +1,5 @@
 title: "CAP: consistency or availability during a partition"
-conclusion: 'On the minority side of a partition, a majority quorum ("abd") served {abd: yield(left, during cut)} of requests. A single replica ("one") served {one: yield(left, during cut)}, but {one: stale(left, during cut)} of reads were stale.'
+conclusion: 'On the minority side of a partition, a majority quorum ("abd") served {abd: yield(left, during cut)} of requests. One replica per request ("one") served {one: yield(left, during cut)}, with {one: stale(left, during cut)} stale reads.'
 lesson: |
   Five machines keep the same keys: two at site A, three at site B. A run lasts a
   minute. For twenty seconds of it, the sites cannot reach each other. This is
@@ -25,10 +25,21 @@ lesson: |
                 majorities always have a machine in common, but that is not enough
                 to make a store linearizable.
 
+  Unlike "majority-lww", "abd" uses no clocks and takes two rounds. A write first
+  gets the newest version number from a majority, and then stores a higher one. A
+  read stores the value that it found on a majority before it responds, so no
+  later read can return an older value.
+
   The test clients (workload "theorem") act out the proof of the CAP theorem. One
   second into the partition, a client at B writes a key and gets an
   acknowledgement. Then a client at A reads the key. The store can only give it
   the old value, or no value.
+
+  The counterexample that nines prints for "one" occurs before the partition,
+  because that store is not linearizable even on a healthy network. To get the
+  counterexample of the test clients, let no other client write: set
+  reads: 100% in the workloads "left" and "roaming". After that run,
+  nines trace results/latest --variant one --diagram proof.svg draws it.
 
 sites: {A: 2, B: 3}
 links: {default: "lognormal(10ms, 0.4)", local: "lognormal(500us, 0.3)"}
@@ -95,7 +106,7 @@ reference:
   - {variants: abd, measure: yield(left+right), formula: 1 - faults.cut.for / (measure.to - measure.from) * load.left.open / (load.left.open + load.right.open), tolerance: 0.5%, source: 1 − f·m (yield in one partition episode)}
 figures:
   - {kind: timeline, y: [yield(left), yield(right)], by: variant, variants: [abd, one, majority-lww], title: Availability at each site during the partition}
-  - {kind: timeline, y: stale(left+right), by: variant, variants: [abd, one, majority-lww], title: Stale reads}
+  - {kind: timeline, y: stale(left+right), by: variant, variants: [abd, one, majority-lww], title: Stale reads at both sites combined}
   - {kind: plane, fault: cut, y: yield(left+right), x: stale(left+right), variants: [abd, one, majority-lww], title: "Availability against stale reads"}
   - {kind: distribution, y: latency(roaming), by: variant, variants: [abd, one, majority-lww], title: Latency of the roaming clients}
 labels:
@@ -143,9 +154,10 @@ tour:
 challenge:
   task: >-
     Site A has become the important one. Serve its clients ("left") all through the
-    partition, and keep the store linearizable. Use five machines or fewer. In a
-    second trial there is no partition, but two machines crash, and the roaming
-    clients must still be served. Change the store under "systems". For example,
+    partition, and keep the store linearizable. Site B will then lose service instead.
+    Use five machines or fewer. In a second trial there is no partition, but two
+    machines crash, and the roaming clients must still be served. Leave "sites" as it
+    is, and add the key "replicas" to the store under "systems". For example,
     replicas: {A: 1, B: 2} says where its machines are. Each site must keep at least
     one.
   variant: abd
