@@ -53,7 +53,7 @@ func (m *importing) questionsLine(answer *present.Imported) string {
 	name := untrusted.Path(answer.QuestionsFile)
 	switch {
 	case !answer.QuestionsKept:
-		return name
+		return name + " (fill in the unknowns, then pass it with --with)"
 	case m.with == "":
 		return name + " (kept; pass it with --with to apply its answers)"
 	}

@@ -62,8 +62,9 @@ func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	answer, fits := fitScreen(head, over, examples, closing)
 	if t := Count(r); !fits && (t.Met == t.All() || collapsed(r) != nil) {
 		answer, _ = fitScreen(head, examples, closing) // the report has the timeline, too
+		a.glossary.hasGap = false
 	}
-	return s.Print(w, answer)
+	return s.Print(w, a.withGlossary(answer))
 }
 
 // fitScreen joins the sections of an answer. It drops blank lines between them, from the
@@ -100,6 +101,7 @@ type answer struct {
 	result    *run.Result
 	style     Style
 	language  Language
+	glossary  glossary
 	nameWidth int // columns for a variant's name and the gap behind it
 }
 

@@ -67,3 +67,20 @@ func subject(v *run.Variant) string {
 	}
 	return "variant " + quoted(v)
 }
+
+// rarelySeen lists the probabilities whose event occurred in very few runs, each with its variants.
+func (a *answer) rarelySeen(shown []column) (measures []string) {
+	for _, c := range shown {
+		var variants []string
+		for i := range a.result.Variants {
+			v := &a.result.Variants[i]
+			if m, ok := v.Metric(c.expression.Text); ok && m.Few() {
+				variants = append(variants, quoted(v))
+			}
+		}
+		if variants != nil {
+			measures = append(measures, strings.TrimSuffix(c.expression.Text+" of "+words.List(variants, "and"), " of "))
+		}
+	}
+	return measures
+}

@@ -62,6 +62,7 @@ func (a *answer) points() {
 	}
 	a.pointsNote(slices.ContainsFunc(a.result.Variants, doubtful), narrow)
 	a.remarks(func(e experiments.Expression) bool { return e.Text == primary.Text })
+	a.glossary.offset, a.glossary.measures = a.Len(), []experiments.Expression{primary}
 }
 
 // pointsTable renders the table of points; a narrow one names an axis by the
@@ -121,7 +122,7 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 	case bound != "":
 		value, interval = sign+bound+c.Unit, ""
 	case decided(m) == 0:
-		value = a.style.glyphs().none
+		value, a.glossary.hasEmptyCell = a.style.glyphs().none, true
 	case narrow:
 		value = a.style.cell(c, m) + c.Unit
 	}

@@ -172,6 +172,7 @@ func (a *answer) timeline(o *experiments.Observation, heading string, tracks []t
 	a.line("%s%s", strings.Repeat(" ", max(0, min(label, a.style.Columns()-text.StringWidth(heading)))), heading)
 	for _, l := range lines {
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
+		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
 	a.bands(o, x, label)
 }

@@ -36,6 +36,11 @@ func (a *answer) numbers() {
 	AlignRight(t, 2, len(shown))
 	a.lines(t.Render())
 	a.footnote(shown, len(columns)-len(shown))
+	a.glossary.offset = a.Len()
+	for _, c := range shown {
+		a.glossary.measures = append(a.glossary.measures, c.expression)
+		a.glossary.hasEmptyCell = a.glossary.hasEmptyCell || slices.Contains(c.cells, a.style.glyphs().none)
+	}
 }
 
 // table puts the columns side by side under their headings. The names may take the room
@@ -162,7 +167,6 @@ func (a *answer) lines(block string) {
 // footnote says what the numbers are. How each interval was found is for those who want
 // to know everything.
 func (a *answer) footnote(shown []column, left int) {
-	var few []string
 	computed := false
 	samples, intervals, doubtful := a.result.Replications, false, false
 	for i := range a.result.Variants {
@@ -178,9 +182,6 @@ func (a *answer) footnote(shown []column, left int) {
 			intervals, doubtful = true, doubtful || m.Interval.Doubtful()
 			if m.Expression.Unit().Repeats() {
 				samples = max(samples, m.Interval.N) // of a single run its batches
-			}
-			if m.Few() {
-				few = append(few, strings.TrimSuffix(m.Expression.Text+" of "+quoted(&a.result.Variants[i]), " of "))
 			}
 		}
 	}
@@ -198,7 +199,7 @@ func (a *answer) footnote(shown []column, left int) {
 	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) && !computed {
 		notes = append(notes, fmt.Sprintf("the same in all %d runs", a.result.Replications))
 	}
-	if len(few) > 0 {
+	if few := a.rarelySeen(shown); len(few) > 0 {
 		notes = append(notes, "seen in fewer than five runs: "+strings.Join(few, ", "))
 	}
 	if left > 0 {

@@ -114,6 +114,9 @@ func (m *Imported) Tell(p *Page) {
 	if more > 0 {
 		p.Line("and %d more with --json", more)
 	}
+	if slices.ContainsFunc(rows, lacksValue) {
+		say("-: too few requests to compute the value")
+	}
 	if m.Status == importer.Differs {
 		say(fmt.Sprintf("* off by more than %.0f%% (rate), %.0f%% (p50), %.0f%% (p99), or sampling noise (errors)",
 			100*importer.RateWithin, 100*importer.P50Within, 100*importer.P99Within))
@@ -128,6 +131,11 @@ func (m *Imported) Tell(p *Page) {
 		p.Line("")
 	}
 	bullets(p, m.Notes...)
+}
+
+// lacksValue reports whether a "traced|simulated" cell of a row has "-" on either side.
+func lacksValue(row table.Row) bool {
+	return slices.ContainsFunc(row, func(cell any) bool { return slices.Contains(strings.Split(fmt.Sprint(cell), "|"), "-") })
 }
 
 func bullets(p *Page, notes ...string) {

@@ -383,7 +383,7 @@ func (w *Weaknesses) Tell(p *Page) {
 		p.Line("and %d more in %s", more, PageFile)
 	}
 	p.Line("")
-	notes := slices.Concat(spofNotes(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats))
+	notes := slices.Concat(spofNotes(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats), w.definitions(shown))
 	p.Verbatim(p.Wrap(strings.Join(append(notes, "Brackets are 95% confidence intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
 		p.Line("\nrerun   %s", shown[0].Command)
@@ -410,6 +410,20 @@ func spofNotes(r *spof.Result) (notes []string) {
 	const healthyYield = 0.999 // a baseline with three nines needs no comment
 	if worst.Yield < healthyYield && r.Horizon > 0 {
 		notes = append(notes, "Even with no failure, only "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" succeed.")
+	}
+	return notes
+}
+
+// definitions explains the terms that the shown rows and the caveats use.
+func (w *Weaknesses) definitions(shown []*spof.Loss) (notes []string) {
+	isController := func(part string) bool { return strings.HasSuffix(part, ".controller") }
+	for _, c := range w.RankedCaveats {
+		if c.Code == caveat.NeverFails && slices.ContainsFunc(c.Parts, isController) {
+			notes = words.Once(notes, `A ".controller" is the deployment controller that manages a service's pods.`)
+		}
+	}
+	if slices.ContainsFunc(shown, func(l *spof.Loss) bool { return l.Degraded > 0 && l.Outcome != spof.Stops }) {
+		notes = append(notes, `"Degraded" requests succeed, but through a fallback or without an optional call.`)
 	}
 	return notes
 }

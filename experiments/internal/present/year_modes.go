@@ -17,7 +17,7 @@ import (
 // which may count incomplete asynchronous work as downtime. Stalled names the systems that a stress test
 // paused.
 
-// describeMode describes a failure mode by its fault and, if they are known, the machines that fail: "wear" on
+// describeMode describes a failure mode by its fault and, if they are known, the machines that fail: fault "wear" on
 // the leader of "db".
 func describeMode(m year.Mode) string {
 	which, pods := "one machine", modes.Extent(m.Pods).Clause(m.Deployment)
@@ -25,7 +25,7 @@ func describeMode(m year.Mode) string {
 	case isFaultFree(m):
 		return "the time without any fault"
 	case m.System == "":
-		return strconv.Quote(m.RiskName) + pods
+		return "fault " + strconv.Quote(m.RiskName) + pods
 	case m.Sole:
 		which = "the only machine"
 	case m.AtOnce > 1:
@@ -35,7 +35,7 @@ func describeMode(m year.Mode) string {
 	case m.Rank == string(modes.Follower):
 		which = "a follower"
 	}
-	return fmt.Sprintf("%q on %s of %q", m.RiskName, which, m.Part()) + pods
+	return fmt.Sprintf("fault %q on %s of %q", m.RiskName, which, m.Part()) + pods
 }
 
 // describeModeWithImpact describes a failure mode with its frequency, its duration and the share of requests that
@@ -118,7 +118,7 @@ func topCauseSentences(all []OneYear) []string {
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
 		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), describeModeWithImpact(r.Modes[0]))}
 	case hasRoom && r.Risks[0].BadMinutes.Value > 0: // an old folder, without failure modes
-		return []string{fmt.Sprintf("The top cause of downtime is %q.", r.Risks[0].Name)}
+		return []string{fmt.Sprintf("The top cause of downtime is fault %q.", r.Risks[0].Name)}
 	}
 	return nil
 }
@@ -202,7 +202,7 @@ func stressTestNotes(r *year.Result) []string {
 	if collapsed > 0 {
 		outcome = fmt.Sprintf("an overload collapse in %d of", collapsed)
 	}
-	note := fmt.Sprintf("Pausing %s caused %s %s tested.", listUpTo(words.Quoted(systems), namesMax), outcome, words.Count(tested, "failure mode"))
+	note := fmt.Sprintf("A stress test in which nines pauses %s caused %s %s.", listUpTo(words.Quoted(systems), namesMax), outcome, words.Count(tested, "failure mode"))
 	if r.Met && collapsed < tested {
 		note += ` "Met" assumes that a design which passes this stress test never collapses spontaneously.`
 	}

@@ -47,8 +47,8 @@ func TestTheAnswerNamesTheCulprit(t *testing.T) {
 		`on the leader of "db": 480 times a year, with 30 s of downtime each time.`:      func(m *year.Mode) { m.Rank, m.PerYear, m.Failing = "leader", 480, 0 },
 		`on a follower of "db": once a year, with 4 h of downtime each time.`:            func(m *year.Mode) { m.Rank, m.PerYear = "follower", 1 },
 		`on 2 machines of "db.router": 0.1 times a year, with 1.7 d of downtime`:         func(m *year.Mode) { m.Role, m.AtOnce, m.PerYear = "router", 2, 0.1 },
-		`is "wear": 2 times a year`:      func(m *year.Mode) { m.System = "" },
-		`is the time without any fault.`: func(m *year.Mode) { m.PerYear = 0 },
+		`is fault "wear": 2 times a year`:                                                func(m *year.Mode) { m.System = "" },
+		`is the time without any fault.`:                                                 func(m *year.Mode) { m.PerYear = 0 },
 	} {
 		m := triedMode("wear", 240)
 		m.System, m.Failing = "db", 1
@@ -102,7 +102,7 @@ func TestAnUndecidedAnswerBeginsWithItsDoubt(t *testing.T) {
 	} {
 		doubt.Minutes, y.Doubt = 900, &doubt
 		b := YearBrief(y)
-		saysInBoth(t, b.Headline, "is undecided. The largest uncertainty is "+want+", which could add 900 minutes of downtime a year. "+y.Advice)
+		saysInBoth(t, b.Headline, "is undecided. The largest uncertainty is fault "+want+", which could add 900 minutes of downtime a year. "+y.Advice)
 		if !strings.HasPrefix(b.Headline, "The failure modes simulated so far cause about 12 minutes") || slices.Contains(b.Notes, y.Advice) {
 			t.Errorf("got %+v", b)
 		}
@@ -121,7 +121,7 @@ func TestTheAnswerSaysWhatWasProvoked(t *testing.T) {
 	r := undecidedYear(triedMode("a", 2), triedMode("b", 1)).Result
 	saysInBoth(t, stressTestNotes(r)[0], "No stress test")
 	r.Met, r.Modes[0].Stalled = true, []string{"db", "web"}
-	saysInBoth(t, stressTestNotes(r)[0], `Pausing "db" and "web" caused no overload collapse in 1 failure mode tested. "Met" assumes`)
+	saysInBoth(t, stressTestNotes(r)[0], `A stress test in which nines pauses "db" and "web" caused no overload collapse in 1 failure mode. "Met" assumes`)
 	r.Modes[1].Stalled, r.Modes[1].Collapses = []string{"db"}, "db"
 	saysInBoth(t, stressTestNotes(r)[0], "an overload collapse in 1 of 2 failure modes")
 }

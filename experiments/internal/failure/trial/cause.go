@@ -78,7 +78,7 @@ var causeTexts = [...]string{
 	stillUndoneWhy:    "asynchronous work that is still incomplete after a fault",
 	calmGrowthWhy:     "the growth of the backlog without any fault",
 	WhyNeverDrained:   "backlogs that may never drain between faults",
-	WhyThin:           "the full load during failovers",
+	WhyThin:           "all traffic during failovers (trials sample it to save time)",
 	WhyUnprovoked:     "the stress test for overload collapse, which exceeds the simulation limit",
 	movingShareWhy:    "the time in which the measure is still rising or falling",
 	WhyErratic:        "outages from randomly tripped probes, health checks or circuit breakers",

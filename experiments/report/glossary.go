@@ -1,0 +1,125 @@
+package report
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/sim/words"
+)
+
+// glossary is the optional part of a table's legend. It defines the symbols, measures and variants
+// that the output shows, and takes only the lines that remain free on the screen.
+type glossary struct {
+	offset       int                      // where it belongs in the output, in bytes
+	measures     []experiments.Expression // the columns of the table
+	hasEmptyCell bool
+	hasGap       bool // a timeline has a period without a value
+}
+
+// withGlossary inserts as many definitions into the finished output as fit on the screen.
+// An output that scrolls anyway gets all of them.
+func (a *answer) withGlossary(output string) string {
+	if a.glossary.measures == nil {
+		return output
+	}
+	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(), a.variantDefinitions())
+	const promptLines = 1
+	free := screen - strings.Count(output, "\n")
+	scrolls := free+promptLines < 0
+	above, below := output[:a.glossary.offset], output[a.glossary.offset:]
+	if lastGap := strings.LastIndex("\n"+below, "\n\n"); free == 0 && lastGap >= 0 && len(definitions) > 0 {
+		below, free = below[:lastGap]+below[lastGap+1:], 1 // a full screen gives up a blank line
+	}
+	var kept []string
+	for _, definition := range definitions {
+		if more := words.Once(kept, definition); scrolls || len(a.packed(more)) <= free {
+			kept = more
+		}
+	}
+	var block strings.Builder
+	for _, line := range a.packed(kept) {
+		block.WriteString(a.style.paint(dim, strings.TrimRight(line, " ")) + "\n")
+	}
+	return above + block.String() + below
+}
+
+// packed joins definitions into lines of the terminal's width.
+func (a *answer) packed(definitions []string) []string {
+	if definitions == nil {
+		return nil
+	}
+	return strings.Split(a.language.Wrap(strings.Join(definitions, "; "), a.style.Columns()), "\n")
+}
+
+func (a *answer) symbolDefinitions() (definitions []string) {
+	if a.glossary.hasEmptyCell {
+		definitions = append(definitions, a.style.glyphs().none+": "+a.language.Text("not measured, or no value"))
+	}
+	if a.glossary.hasGap {
+		definitions = append(definitions, a.language.Text("blank in the timeline: no requests or samples then"))
+	}
+	return definitions
+}
+
+// selfExplanatory are the measures whose names need no definition.
+var selfExplanatory = []string{"latency", "count", "uptime", "downtime", "outages"}
+
+// averaged are the measures of a fluctuating level, whose mean could be mistaken for its peak.
+var averaged = []string{
+	"adaptive-limit", "backlog", "connections", "divergent", "doubtful", "number", "pieces", "queue", "readable", "under-replicated",
+}
+
+// measureDefinitions defines the measures that the fixed legend does not, and the events that they count.
+func (a *answer) measureDefinitions() (definitions []string) {
+	define := func(term, english, suffix string) {
+		meaning := a.language.Text(english)
+		isInLanguage := meaning != english || a.language.Tag() == English{}.Tag()
+		if meaning != "" && isInLanguage {
+			definitions = append(definitions, term+": "+meaning+suffix)
+		}
+	}
+	for _, e := range a.glossary.measures {
+		name := e.Measure.Name
+		isClear := glosses[name] != "" || slices.Contains(selfExplanatory, name)
+		if !isClear && e.Measure.Label != "" {
+			e.Args = maps.Clone(e.Args)
+			delete(e.Args, "when") // one definition serves all periods
+			suffix := ""
+			if slices.Contains(averaged, name) {
+				suffix = " " + a.language.Text("(mean)")
+			}
+			define(name, e.Label(), suffix)
+		}
+		if e.Event != nil {
+			summary, _, _ := strings.Cut(e.Event.Doc, ". ")
+			summary, _, _ = strings.Cut(summary, "; ")
+			define(e.Event.Name, summary, "")
+		}
+	}
+	return definitions
+}
+
+// variantDefinitions gives the scenario's `labels` of its variants. A changed lesson gets none,
+// because a label such as "Three copies" may no longer be true.
+func (a *answer) variantDefinitions() (definitions []string) {
+	if len(a.result.File.Changed) > 0 {
+		return nil
+	}
+	labels := a.result.File.Tree.Get("labels").Get("variants")
+	for _, v := range a.result.Variants {
+		name := v.Scenario.Name
+		written := labels.Get(name)
+		if written == nil || strings.EqualFold(written.Text, strings.ReplaceAll(name, "-", " ")) {
+			continue
+		}
+		label := strings.Join(strings.Fields(written.Text), " ")
+		if translator, ok := a.language.(interface{ Label(string) string }); ok {
+			label = translator.Label(label)
+		}
+		definitions = append(definitions, fmt.Sprintf("%q: %s", name, label))
+	}
+	return definitions
+}
