@@ -76,7 +76,7 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	sources := input.Sources{Profiles: m.profiles, Environment: m.environment}
+	sources := input.Sources{Profiles: m.profiles, Environment: m.environment, OwnFiles: []string{m.with, m.output}}
 	p := m.newProgress("megabytes", 0)
 	err = sources.ReadPaths(paths, m.in, func(done, total int64) { p.update(done>>20, total>>20) })
 	if p.end(); err != nil {

@@ -27,6 +27,9 @@ type Resource struct {
 	Kind        string  `json:"kind"`              // cores, threads, disk, connections, query slots, or a pool such as "db pool"
 	Machine     string  `json:"machine,omitempty"` // empty: all of the system
 	Utilisation float64 `json:"utilisation"`
+
+	// Tenant is set for the cores of a host that does no work itself. It is the busiest of the systems that share them.
+	Tenant string `json:"tenant,omitempty"`
 }
 
 // requests holds the totals of a set of requests. seconds sums their latencies, in which a failed
@@ -122,11 +125,28 @@ func busySeconds(w *experiments.World) (all []Resource) {
 			n := w.Cluster.Node(id)
 			cores := cmp.Or(n.Worked(), n.TenantsWorked()) // a bare host is as busy as its guests together
 			all = append(all,
-				Resource{system.Name, "cores", n.Name(), cores.Seconds()},
-				Resource{system.Name, "disk", n.Name(), max(array, busy(n.Disk())).Seconds()})
+				Resource{System: system.Name, Kind: "cores", Machine: n.Name(), Utilisation: cores.Seconds(), Tenant: busiestTenant(w, n)},
+				Resource{System: system.Name, Kind: "disk", Machine: n.Name(), Utilisation: max(array, busy(n.Disk())).Seconds()})
 		}
 	}
 	return all
+}
+
+// busiestTenant returns the system whose cores have been busiest on a host. It returns "" unless
+// tenants do all of the host's work.
+func busiestTenant(w *experiments.World, host *nodes.Node) (name string) {
+	if host.Worked() > 0 || host.TenantsWorked() == 0 {
+		return ""
+	}
+	var most time.Duration
+	for _, system := range w.Systems {
+		for _, id := range system.Instance.Members() {
+			if n := w.Cluster.Node(id); n.Host() == host && n.Worked() > most {
+				name, most = system.Name, n.Worked()
+			}
+		}
+	}
+	return name
 }
 
 // threads returns the utilisation of each configured thread pool. A thread also counts as busy
@@ -160,10 +180,10 @@ func connections(seen *experiments.Observation) (all []Resource) {
 			taken = &u.Open
 		}
 		if u.Max > 0 {
-			all = append(all, Resource{u.System, "connections", u.Machine, float64(taken.Integral(windows)) / length / float64(u.Max)})
+			all = append(all, Resource{System: u.System, Kind: "connections", Machine: u.Machine, Utilisation: float64(taken.Integral(windows)) / length / float64(u.Max)})
 		}
 		if u.Active > 0 {
-			all = append(all, Resource{u.System, "query slots", u.Machine, float64(u.Running.Integral(windows)) / length / float64(u.Active)})
+			all = append(all, Resource{System: u.System, Kind: "query slots", Machine: u.Machine, Utilisation: float64(u.Running.Integral(windows)) / length / float64(u.Active)})
 		}
 	}
 	return all
@@ -197,6 +217,7 @@ func busiestOf(samples []sample) (all []Resource) {
 		for p, group := range groups {
 			top := slices.MaxFunc(group, byUtilisation)
 			p.Machine = cmp.Or(p.Machine, top.Machine)
+			p.Tenant = cmp.Or(p.Tenant, top.Tenant)
 			p.Utilisation += top.Utilisation / float64(len(samples))
 			for _, r := range group {
 				p.mean += r.Utilisation / float64(len(group)*len(samples))

@@ -257,6 +257,9 @@ func busy(r find.Resource) string {
 
 // quotedResource is resourceName for use in a sentence, where the name of a system is quoted.
 func quotedResource(r find.Resource) string {
+	if r.Tenant != "" {
+		return fmt.Sprintf("shared cores of %q on %q", r.Tenant, r.System)
+	}
 	r.System = judge.QuotedSystem(r.System)
 	return resourceName(r)
 }

@@ -86,7 +86,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 		number := fmt.Sprintf("%d. ", i+1)
 		p.Line("%s%s", number, strings.ReplaceAll(p.Wrap(text, p.Style.Width-len(number)), "\n", "\n   "))
 	}
-	var more, differs, points string
+	var more, differs, points, margin string
 	if hidden := len(advice.Remedies) - len(shown); hidden > 0 {
 		more = v.say("The report has {1} more.", strconv.Itoa(hidden))
 	}
@@ -96,8 +96,11 @@ func (p *Page) review(r *Review, d detailLevel) {
 	if v.newProductDifferences() != nil {
 		differs = v.say("The real products may behave differently; see the report.")
 	}
+	if best.Met {
+		margin = v.assumedBreakEven()
+	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
-	p.notes([]string{paragraph(more, advice.Summary, differs, points, paragraph(limits...)), v.capacityOnScreen()})
+	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present/language"
@@ -171,15 +172,39 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	}
 	if r.Rejection == remedy.SavesLittle && r.Saves.Value <= 0 {
 		text.Rejection = v.say("It saves nothing.")
+		if saved, _ := v.downtime(r.Saves); strings.HasPrefix(saved, "-") { // as the table rounds it
+			text.Rejection = v.say("It added downtime in the simulations.")
+		}
 	}
 	for _, c := range r.Changes {
 		if c.Caution != "" {
 			text.Cautions = words.Once(text.Cautions, v.Text(c.Caution))
 		}
 	}
-	text.Title = strings.Join(v.titles(r.Changes), " + ")
+	text.Title = v.steps(v.titles(r.Changes))
+	var stores []string
 	for _, d := range r.Drawbacks {
-		text.Drawbacks = append(text.Drawbacks, v.drawback(d))
+		if d.Kind == remedy.NeedsFailover {
+			stores = append(stores, v.quote(d.Of))
+		} else {
+			text.Drawbacks = append(text.Drawbacks, v.drawback(d))
+		}
+	}
+	if stores != nil {
+		text.Drawbacks = append(text.Drawbacks, v.say("This assumes that you set up replication with automatic failover for {1}; starting more instances is not enough.", v.list(stores)))
+	}
+	return text
+}
+
+// steps joins the titles of changes into one sentence. Each English title starts with a verb.
+func (v reviewView) steps(titles []string) (text string) {
+	for _, title := range titles {
+		if text == "" {
+			text = title
+			continue
+		}
+		_, size := utf8.DecodeRuneInString(title)
+		text = v.say("{1}; {2}", text, strings.ToLower(title[:size])+title[size:])
 	}
 	return text
 }
@@ -187,7 +212,7 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 // titles returns a title for each change. The same change to three or more systems gets one combined
 // title.
 func (v reviewView) titles(changes []remedy.Change) (titles []string) {
-	const spelledMax = 2
+	const spelledMax, listedMax = 2, 6 // more names than listedMax would fill a line
 	withoutSystem := func(c remedy.Change) string {
 		return strings.Join(slices.DeleteFunc(strings.Fields(c.Title), func(word string) bool { return strings.Trim(word, `"`) == c.System }), " ")
 	}
@@ -196,7 +221,11 @@ func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 		for _, c := range alike {
 			own, systems = append(own, v.Text(c.Title)), append(systems, v.quote(c.System))
 		}
-		if len(alike) > spelledMax {
+		switch {
+		case len(alike) <= spelledMax:
+		case len(alike) <= listedMax && strings.Count(own[0], systems[0]) == 1:
+			own = []string{strings.Replace(own[0], systems[0], v.list(systems), 1)}
+		default:
 			own = []string{v.say("{1} (likewise {2})", own[0], v.shortList(systems[1:]))}
 		}
 		titles = append(titles, own...)

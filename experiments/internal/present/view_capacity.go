@@ -93,7 +93,11 @@ func (v reviewView) bottleneck() string {
 	if c.Bottleneck.Utilisation < busyHigh {
 		return v.say("Nothing is near its limit at {1}; busiest: the {2}, at {3}.", c.valueLabel(c.Best), name, busy)
 	}
-	return v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.valueLabel(c.Best))
+	text := v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.valueLabel(c.Best))
+	if c.Bottleneck.Tenant != "" {
+		text = paragraph(text, v.say("In the model, a shared host has as many cores as the largest `cores` of the systems on it."))
+	}
+	return text
 }
 
 // capacitySection shows the capacity, the busiest resources, and the caveats that the report does not have

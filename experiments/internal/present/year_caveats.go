@@ -7,6 +7,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
+	"nines/sim/words"
 )
 
 // This file collects the caveats of yearly estimates. caveat.Across merges the lists of several variants,
@@ -76,7 +77,7 @@ func yearCaveats(all []OneYear) caveat.List {
 		isRecommended := y.Met || y.Variant == bestYear(all).Variant
 		losesData := y.Losses > 0 && y.LossInterval != nil // old folders lack the interval, and never had this caveat
 		if isRecommended && losesData {
-			who := "The design"
+			who := lossSubject(losingStores(y.Modes))
 			if len(all) > 1 {
 				who = "Variant " + strconv.Quote(y.Variant)
 			}
@@ -88,6 +89,17 @@ func yearCaveats(all []OneYear) caveat.List {
 		caveats = demoted(caveats, judged[0].Result)
 	}
 	return ranked(losses, caveats)
+}
+
+// lossSubject names the stores that lose data, as the singular subject of a sentence.
+func lossSubject(stores []string) string {
+	switch len(stores) {
+	case 0:
+		return "The design"
+	case 1:
+		return "System " + strconv.Quote(stores[0])
+	}
+	return "One of the systems " + words.Some(words.Quoted(stores), namesInAside)
 }
 
 // yearVerdict reduces a result to the verdict by which its caveats are ranked. Passed needs both the goal

@@ -64,7 +64,7 @@ func (o *poolOptions) Params() []param.Param {
 			Doc:  "maximum number of pods on a node, across all deployments (the kubelet's maxPods)"},
 		{Name: "cores", Synonyms: []param.Synonym{{Name: "cpu"}}, Value: param.Number(&o.cores, 0.01, slotsMax),
 			Idle: param.Unless(func() bool { return o.requested.Millicores > 0 }, "no pod on the pool requests cpu"),
-			Doc:  "allocatable CPU cores of each node. The CPU requests of its pods must fit within this; default: no limit"},
+			Doc:  "allocatable CPU cores of each node. The CPU requests of its pods must fit within this. It does not apply to systems without `deploy`, which share as many cores as the largest of their own `cores`; default: no limit"},
 		{Name: "memory", Value: param.Maybe(&o.memory, param.Size),
 			Idle: param.Unless(func() bool { return o.requested.Bytes > 0 }, "no pod on the pool requests memory"),
 			Doc:  "allocatable memory of a node; default: no limit"},

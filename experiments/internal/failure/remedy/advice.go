@@ -87,6 +87,7 @@ const (
 	MoreDowntime   DrawbackKind = "more-downtime"   // minutes a year Of one risk
 	CanCollapse    DrawbackKind = "can-collapse"    // a stall Of this system sets off a collapse; no numbers
 	UnratedSite    DrawbackKind = "unrated-site"    // Of is a site that comes into use, and unlike others never fails; no numbers
+	NeedsFailover  DrawbackKind = "needs-failover"  // Of is a store on shared hosts that gets its first replicas; no numbers
 	BrokenRule     DrawbackKind = "broken-rule"     // Of is a rule of the scenario; no numbers
 	UndecidedRule  DrawbackKind = "undecided-rule"  // Of is a rule that was met, and is now undecided; no numbers
 )

@@ -22,6 +22,7 @@ func (s *search) drawbacks(made *candidate, after *year.Result) []Drawback {
 	all := slices.Concat(
 		worseRules(s.result.Rules, after.Rules), s.otherRules(made), s.unprotected(made), newCollapses(s.result, after),
 		moreLosses(made, s.result, after), s.falseFailovers(made), s.moreDowntime(after), s.moreLatency(made), s.unratedSites(made),
+		newlyReplicated(s.design, made.design),
 	)
 	var distinct []Drawback
 	for _, d := range all {
@@ -31,6 +32,19 @@ func (s *search) drawbacks(made *candidate, after *year.Result) []Drawback {
 		}
 	}
 	return distinct
+}
+
+// newlyReplicated returns the stores on shared hosts that get their first replicas. In the model, more
+// machines bring replication and failover with them. More containers of the real product do not.
+func newlyReplicated(before, after design) (all []Drawback) {
+	for _, p := range before.Systems {
+		isStore := slices.ContainsFunc(p.Kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" })
+		grows := before.size(p.Name) == 1 && after.size(p.Name) > 1
+		if isStore && grows && before.sharesMachines(before.System(p.Name)) {
+			all = append(all, Drawback{Kind: NeedsFailover, Of: p.Name})
+		}
+	}
+	return all
 }
 
 func worseRules(before, after []year.Rule) (all []Drawback) {

@@ -1,7 +1,7 @@
 # The remedies for every kind. A kind's own remedies.yaml adds to them; see docs/extending/kinds.md.
 
 - id: hosts
-  title: Run ${system} and everything that shares its machine on 3 hosts
+  title: Replace the shared machine of ${system} with 3 hosts
   against: [machine, zone]
   when: host-machines = 1 and shares-machines = true
   machines: 3

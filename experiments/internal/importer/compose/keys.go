@@ -40,13 +40,16 @@ func mapKey(key string, entries ...document.Entry) document.Entry {
 	return document.NewEntry(key, document.NewMap(entries...))
 }
 
-// setKeys writes the workload's supervisor, cores and check keys. w.Product must already be set.
+// setKeys writes the workload's supervisor, settings, cores and check keys. w.Product must already be set.
 func (s Service) setKeys(w *workload.Workload, swarm bool) {
 	if s.restarts(swarm) {
 		w.Keys = append(w.Keys, mapKey("supervisor", s.supervisor(swarm)...))
 		w.Guesses["supervisor.start"] = "the files do not give the startup time"
 	}
 	if w.Product != "" {
+		if settings, _ := s.commandSettings(w.Product); settings != nil {
+			w.Keys = append(w.Keys, mapKey("settings", settings...))
+		}
 		return
 	}
 	if s.CPUs > 0 {

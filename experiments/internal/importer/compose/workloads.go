@@ -28,7 +28,7 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 	for i, s := range p.Services {
 		s.setKeys(&all[i], swarm)
 	}
-	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all)))
+	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all), p.notesOnTuning(all)))
 }
 
 // envFileName matches env_file entries that are safe to print. Others may be misplaced NAME=password lines.

@@ -16,6 +16,7 @@ import (
 type Sources struct {
 	Profiles    []string // of Compose; set them before reading
 	Environment string   // whose files are preferred to those of production; set it before reading
+	OwnFiles    []string // paths on disk of the corrections and the output, which are not reported as skipped
 
 	Spans     spans.Set
 	Manifests manifests.Set

@@ -3,6 +3,7 @@ package input
 import (
 	"errors"
 	"path"
+	"path/filepath"
 	"slices"
 
 	"nines/experiments/internal/importer/compose"
@@ -146,7 +147,7 @@ func (s *search) reportSkipped() {
 			}
 		}
 	}
-	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return s.referred[name] })
+	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return s.referred[name] || s.isOwnFile(name) })
 	count := words.Count(words.Grouped(len(s.skipped)), "file")
 	s.notePaths("skipped "+count+" without traces or manifests that can be read", s.skipped)
 	s.notePaths("skipped as tests, examples, documentation or other projects, unless you name them", asides)
@@ -160,6 +161,18 @@ func (s *search) reportSkipped() {
 	if len(unread) > 0 {
 		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in files that cannot be opened or lie outside the given paths: " + pathList(unread) + "."})
 	}
+}
+
+// isOwnFile reports whether a path is in OwnFiles. Either may be relative or absolute.
+func (s *search) isOwnFile(name string) bool {
+	return slices.ContainsFunc(s.OwnFiles, func(own string) bool {
+		if filepath.Base(own) != filepath.Base(name) {
+			return false
+		}
+		a, errA := filepath.Abs(own)
+		b, errB := filepath.Abs(name)
+		return errA == nil && errB == nil && a == b
+	})
 }
 
 // notePaths adds a note that lists skipped paths. YAML files come first, because the user most likely expected
