@@ -33,6 +33,8 @@ type YearReference struct {
 	Measure    string  `json:"measure"`
 	Source     string  `json:"source"`
 	BadMinutes float64 `json:"badMinutes"`
+
+	tolerance float64 // in minutes a year; not stored, because the caveat that it leads to is
 }
 
 // Curves is what sweep --year --json prints.
@@ -74,6 +76,7 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 		c.Axes = []CurveAxis{c.variantAxis(file)}
 	}
 	c.Qualify(file)
+	c.RankedCaveats = c.RankedCaveats.With(c.referenceCaveats()...).Ranked()
 	return c
 }
 
@@ -134,7 +137,8 @@ func referenceOf(s *experiments.Scenario, ofWork bool) *YearReference {
 			if isWhole(r.Measure, name) && r.Expected >= 0 {
 				// The last bits of a formula differ between processors, so keep 13 decimal places.
 				const scale = 1e13
-				return &YearReference{r.Measure, r.Source, stats.Round(math.Round((1-r.Expected)*scale) / scale * year.Minutes)}
+				downtime := stats.Round(math.Round((1-r.Expected)*scale) / scale * year.Minutes)
+				return &YearReference{r.Measure, r.Source, downtime, stats.Round(r.Tolerance * year.Minutes)}
 			}
 		}
 	}
@@ -193,6 +197,11 @@ func (c *Curves) Only(variant string) *Curves {
 		only.Axes[0] = only.variantAxis(new(experiments.File))
 	}
 	only.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
+	for _, differs := range c.RankedCaveats.Only(caveat.ReferenceDiffers) {
+		if differs.ID == variant {
+			only.RankedCaveats = only.RankedCaveats.With(differs).Ranked()
+		}
+	}
 	return &only
 }
 

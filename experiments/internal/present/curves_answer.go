@@ -26,6 +26,8 @@ type curve struct {
 	points []YearPoint // one for each value
 	known  []YearPoint // those with a Result
 	goal   float64     // 0: the points have none, or different ones
+
+	omitsLoss bool // its sentences omit data loss, because a caveat beside them states it
 }
 
 // curves resolves the stored lines of an axis into their configurations.
@@ -206,7 +208,8 @@ func (v curve) shortcomings() (shortcomings []string) {
 			}
 		}
 	}
-	if shortcomings == nil && v.some(func(p YearPoint) bool { return p.Losses > 0 }) {
+	statesLoss := !v.omitsLoss && v.some(func(p YearPoint) bool { return p.Losses > 0 })
+	if shortcomings == nil && statesLoss {
 		shortcomings = append(shortcomings, "loses acknowledged data")
 	}
 	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.asyncWorkAddsDowntime() }) {
@@ -219,13 +222,23 @@ func (v curve) shortcomings() (shortcomings []string) {
 }
 
 // extremes returns a verb phrase, with a leading space, on the worst and the best configuration of a line
-// that has no goal.
+// that has no goal. On a numeric axis it quotes the two ends, unless a value between them is clearly
+// worse or better: where confidence intervals overlap, noise would pick the extreme.
 func (v curve) extremes(unit string) string {
 	order := func(a, b YearPoint) int { return cmp.Compare(a.downtime().Value, b.downtime().Value) }
 	at := func(p YearPoint) string {
 		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
 	}
 	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "serves"
+	if v.axis.Places != nil {
+		ends := []YearPoint{v.known[0], v.known[len(v.known)-1]}
+		if end := slices.MaxFunc(ends, order); end.downtime().High >= worst.downtime().Low {
+			worst = end
+		}
+		if end := slices.MinFunc(ends, order); end.downtime().Low <= best.downtime().High {
+			best = end
+		}
+	}
 	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
 		isWiderTie := order(p, worst) == 0 && p.downtime().High > worst.downtime().High
 		if isWiderTie && len(p.Modes) > 0 { // old folders keep the numbers that they printed
@@ -248,7 +261,7 @@ func (p YearPoint) printedShare() string {
 	if p.showsAllowance() {
 		return availabilityOrBounds(p.Judged(), "between")
 	}
-	return formatAvailability(p.Judged().Availability)
+	return resolvedAvailability(p.Judged().Availability)
 }
 
 // threshold words a crossing as a condition, such as "if a repair takes at most 2 hours", rounded towards

@@ -5,11 +5,14 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/plots"
@@ -134,13 +137,14 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	labels := cmp.Or(lead.axis.Labels, new(CurveLabels))
 	title := labels.Title
 	if lead.goal == 0 || lead.axis.Path == "" {
-		title = cmp.Or(title, "Yearly availability by "+cmp.Or(labels.X, lead.axis.Label, "variant"))
+		title = cmp.Or(title, "Yearly availability by "+cmp.Or(midSentence(labels.X), lead.axis.Label, "variant"))
 	}
 	if title != "" {
+		lead.omitsLoss = c.leadsWithLoss()
 		f.Title, f.Caption = title, c.answer(lead)+" "
 	} else {
 		first, others := lead.sentences(c.unit())
-		f.Title, f.Caption = first, strings.TrimLeft(others+" ", " ")
+		f.Title, f.Caption = lead.axis.relabelled(first), strings.TrimLeft(others+" ", " ")
 	}
 	var points []YearPoint
 	for _, v := range lines {
@@ -151,6 +155,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Lines = append(f.Lines, line)
 		f.Annotations = append(f.Annotations, more)
 		points = append(points, v.points...)
+		v.omitsLoss = c.leadsWithLoss()
 		if shortcomings := v.shortcomings(); shortcomings != nil && v.Name != lead.Name {
 			f.Caption += quotedOr(v.Name, "The design") + " " + words.List(shortcomings, "and") + ". "
 		}
@@ -158,9 +163,11 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if len(c.RankedCaveats) > 0 {
 		f.Caption += c.RankedCaveats[0].Statement() + " "
 	}
+	if others := c.RankedCaveats.Only(caveat.UnobservedLoss); others != nil {
+		f.Caption += others[0].Statement() + " "
+	}
 	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.showsAllowance); f.UnseenInTable {
-		unseen, _ := largestAllowance(points)
-		f.Caption += fmt.Sprintf("Unobserved failures could add up to %s %s a year.", rough(unseen), c.unit())
+		f.Caption += c.allowanceNote(points, c.unit()+" a year")
 	} else {
 		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
 	}
@@ -170,7 +177,29 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if sources := references(points); sources != "" {
 		f.Caption += " The reference is " + sources + "."
 	}
+	f.Caption = lead.axis.relabelled(f.Caption)
 	return f
+}
+
+// leadsWithLoss reports whether the first caveat, which captions quote, is about data loss.
+func (c *Curves) leadsWithLoss() bool {
+	return len(c.RankedCaveats) > 0 && c.RankedCaveats[0].Code == caveat.DataLoss
+}
+
+// relabelled replaces the key of the axis in generated sentences with the user's label, if there is one.
+func (a CurveAxis) relabelled(text string) string {
+	if a.Labels == nil || a.Labels.X == "" {
+		return text
+	}
+	key, label := report.ShortPath(a.Path), midSentence(a.Labels.X)
+	return strings.NewReplacer(" "+key+" ", " "+label+" ", `"`+key+`" at `, label+" = ").Replace(text)
+}
+
+var capitalisedWord = regexp.MustCompile(`^[A-Z][a-z]+\b`)
+
+// midSentence puts the first word of a label in lower case, unless it has further capitals, as MTTR has.
+func midSentence(label string) string {
+	return capitalisedWord.ReplaceAllStringFunc(label, strings.ToLower)
 }
 
 // showsAllowance reports whether the figure must draw the bound that includes unobserved failures. Without a
@@ -298,7 +327,7 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 				caption = words.Once(caption, "The verdicts include the expectation "+r.Text+".")
 			}
 		}
-		if p.Losses > 0 {
+		if p.Losses > 0 && !c.leadsWithLoss() {
 			caption = words.Once(caption, "Some configurations lose acknowledged data.")
 		}
 		f.Cells = append(f.Cells, cell)

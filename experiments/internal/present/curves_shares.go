@@ -73,7 +73,7 @@ func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
 	axis := lines[0].axis
 	for _, s := range estimatedShares(yearsOn(lines...)) {
 		f := plots.Curve{
-			Title: s.Measure + " over a year, by " + cmp.Or(cmp.Or(axis.Labels, new(CurveLabels)).X, axis.Label, "variant"),
+			Title: s.Measure + " over a year, by " + cmp.Or(midSentence(cmp.Or(axis.Labels, new(CurveLabels)).X), axis.Label, "variant"),
 			X:     axis.plotted(), Y: plots.Axis{Label: s.Label + ", %"}, Provenance: c.provenance(),
 			Caption: "Values cover the whole year, with and without faults. The confidence interval allows for time that was not simulated.",
 		}

@@ -177,11 +177,6 @@ func (p YearPoint) cell() string {
 func (c *Curves) notes() []string {
 	var marks [len(standings)]string
 	var cheapest YearPoint
-	var where string
-	unseen, at := largestAllowance(c.Points)
-	if unseen > 0 {
-		where = " for " + caveat.QuoteConfiguration(c.shortName(at))
-	}
 	for _, p := range c.Points {
 		if p.Result == nil {
 			continue
@@ -197,7 +192,7 @@ func (c *Curves) notes() []string {
 			cheapest = p
 		}
 	}
-	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. Unobserved failures could add up to %s minutes%s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen), where)}
+	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. %s", words.Capital(c.unit()), strings.Join(marks[:], ""), c.allowanceNote(c.Points, "minutes"))}
 	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && c.Axes[0].interpolates() {
 		notes[0] += " Thresholds are interpolated."
 	}
@@ -210,6 +205,25 @@ func (c *Curves) notes() []string {
 		notes = append(notes, caveat.Scope([]string{c.shortName(cheapest)}, namesMax)+" "+cheapest.Advice)
 	}
 	return notes
+}
+
+// allowanceNote states the allowance for unobserved failures that could change the reading most: the
+// largest relative to the downtime, or to the error budget if that is more. Old folders, which have no
+// failure modes, keep the largest absolute allowance that they printed.
+func (c *Curves) allowanceNote(points []YearPoint, unit string) string {
+	unseen, at := largestAllowance(points)
+	if unseen == 0 {
+		return "Unobserved failures could add up to 0 " + unit + "."
+	}
+	weight := func(p YearPoint) float64 { return p.Judged().Omitted.BadMinutes / max(p.downtime().High, p.Budget) }
+	var why string
+	for _, p := range points {
+		if hasModes := p.Result != nil && len(p.Modes) > 0; hasModes && weight(p) > weight(at) {
+			at, why = p, ", where they matter most"
+		}
+	}
+	return fmt.Sprintf("Unobserved failures could add up to %s %s for %s%s.",
+		rough(at.Judged().Omitted.BadMinutes), unit, caveat.QuoteConfiguration(c.shortName(at)), why)
 }
 
 // remarks returns each distinct remark once, with the configurations concerned unless all are.

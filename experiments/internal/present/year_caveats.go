@@ -1,6 +1,7 @@
 package present
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,28 +25,61 @@ func (y *AllYears) Qualify(file *experiments.File) {
 func (c *Curves) Qualify(file *experiments.File) {
 	var names, losing []string
 	var lists []caveat.List
-	var mostLosses float64
+	var years []OneYear
 	for _, p := range c.Points {
 		if p.Result == nil {
 			continue
 		}
 		names, lists = append(names, c.shortName(p)), append(lists, p.caveats())
+		years = append(years, p.OneYear)
 		if p.Losses > 0 {
-			losing, mostLosses = append(losing, c.shortName(p)), max(mostLosses, p.Losses)
+			losing = append(losing, c.shortName(p))
 		}
 	}
 	all := caveat.Across(names, lists)
 	if losing != nil {
-		loss := caveat.New(caveat.DataLoss, nil, "The design", "up to "+rough(mostLosses))
+		slices.SortStableFunc(years, func(a, b OneYear) int { return cmp.Compare(b.Losses, a.Losses) })
+		who := "The design"
+		if len(losing) > 1 {
+			who = "The configuration with the highest estimate"
+		}
+		loss := caveat.New(caveat.DataLoss, nil, who, "about "+years[0].lossRate())
 		if len(losing) < len(names) {
 			loss.Where = losing
 		}
-		all = all.With(loss)
+		all = all.With(loss).With(possibleLosses(years[1:])...)
 	}
 	for i := range all {
 		all[i].Where = c.byVariant(all[i].Where)
 	}
 	c.RankedCaveats = ranked(WithoutWindow(file), all)
+}
+
+// lossRate formats the data losses a year with their confidence interval, which old folders lack.
+func (y OneYear) lossRate() string {
+	e := y.LossInterval
+	switch {
+	case e == nil:
+		return rough(y.Losses)
+	case e.Value < e.High/10: // shared decimal places could round the estimate to 0
+		return rough(e.Value) + " [" + rough(e.Low) + ", " + rough(e.High) + "]"
+	}
+	return formatEstimate(*e)
+}
+
+// possibleLosses returns a caveat with the highest upper confidence bound on data loss among others. It
+// follows a statement that some configuration loses data, which alone would suggest that the others do not.
+func possibleLosses(others []OneYear) caveat.List {
+	var bound float64
+	for _, y := range others {
+		if y.LossInterval != nil {
+			bound = max(bound, y.LossInterval.High)
+		}
+	}
+	if bound == 0 {
+		return nil
+	}
+	return caveat.List{caveat.New(caveat.UnobservedLoss, nil, rough(bound))}
 }
 
 // byVariant shortens a list of configuration names: if all configurations of a variant are listed, the
@@ -81,7 +115,7 @@ func yearCaveats(all []OneYear) caveat.List {
 			if len(all) > 1 {
 				who = "Variant " + strconv.Quote(y.Variant)
 			}
-			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+rough(y.Losses)))
+			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+y.lossRate()))
 		}
 	}
 	caveats := caveat.Across(names, lists).Given(unanimous(all, yearVerdict))

@@ -94,6 +94,17 @@ func formatAvailability(e year.Estimate, limits ...float64) string {
 	return fmt.Sprintf("%s%% [%s, %s]", digits.Percent(e.Value, d), digits.Percent(e.Low, d), digits.Percent(e.High, d))
 }
 
+// resolvedAvailability is like formatAvailability, but adds decimal places until the ends of the confidence
+// interval differ.
+func resolvedAvailability(e year.Estimate) string {
+	for d := digits.ForPercent(decimals(100*(1-e.Low)), nil, e.Value, e.Low, e.High); d <= decimalPlacesMax; d++ {
+		if low, high := digits.Percent(e.Low, d), digits.Percent(e.High, d); low != high {
+			return fmt.Sprintf("%s%% [%s, %s]", digits.Percent(e.Value, d), low, high)
+		}
+	}
+	return formatAvailability(e)
+}
+
 // limitOrNone turns an optional goal or error budget, where 0 means none, into the limits that rough
 // takes.
 func limitOrNone(limit float64) []float64 {

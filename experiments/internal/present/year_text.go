@@ -55,8 +55,11 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 		p.fitTable(rows, downtimeColumn)
 		for _, one := range all {
 			if one.Losses > 0 && one.Variant != best.Variant {
-				p.Verbatim(p.Wrap(fmt.Sprintf("Variant %q loses acknowledged data about %s times a year.", one.Variant, rough(one.Losses)), p.Style.Width))
+				p.Verbatim(p.Wrap(fmt.Sprintf("Variant %q loses acknowledged data about %s times a year.", one.Variant, one.lossRate()), p.Style.Width))
 			}
+		}
+		if others := slices.DeleteFunc(slices.Clone(all), func(y OneYear) bool { return y.Losses > 0 }); len(others) < len(all) {
+			p.notes(possibleLosses(others).Strings())
 		}
 		p.Paragraphs(fmt.Sprintf("Failure modes of variant %q (choose another with --variant):", best.Variant))
 	}

@@ -151,11 +151,8 @@ func ruleVerdicts(all []OneYear) (text string) {
 
 // ruleNotes reports how often data is lost, and the evidence for the verdict on each expectation.
 func ruleNotes(y OneYear) (notes []string) {
-	if times := rough(y.Losses); y.Losses > 0 {
-		if y.LossInterval != nil {
-			times = formatEstimate(*y.LossInterval)
-		}
-		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", times)
+	if y.Losses > 0 {
+		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", y.lossRate())
 		if countsLostWork := y.responsesOnly != nil && len(y.Modes) > 0; !countsLostWork {
 			note += " That is not counted as downtime."
 		}

@@ -41,6 +41,9 @@ func TestCaveatsAreTranslated(t *testing.T) {
 	several.Where = []string{"small", "large"}
 	all := caveat.List{several, caveat.New(caveat.Difference, []string{"orders", "users"}, "PostgreSQL",
 		"A restarted server first replays its WAL. In the model that takes no time, so add it to the fault's duration.")}
+	for _, who := range []string{"The design", "The configuration with the highest estimate"} {
+		all = append(all, caveat.New(caveat.DataLoss, nil, who, "about 0.00058 [2.3e-6, 3.0]"))
+	}
 	for _, code := range caveat.Codes() {
 		part, values := "db", sampleValues[code]
 		if values == nil {

@@ -61,6 +61,7 @@ var major = []entry{
 		text:   "{1} cannot demonstrate {parts}.",
 		remedy: "For rare failures, use {2}.",
 	},
+	{code: UnobservedLoss, direction: Optimistic, text: "Other configurations may lose data too: the trials cannot rule out up to {1} losses a year."},
 	{code: UnknownInRuns, text: "{parts} is unknown in {1} of {2}."},
 	{code: ValueInRuns, text: "{parts} has a value in {1} of {2}."},
 	{code: Unrecovered, direction: Optimistic, text: "Availability had not recovered (for three time steps in a row) by the end in {1} of {2}."},
@@ -99,6 +100,11 @@ var major = []entry{
 
 // minor are the caveats that only limit the scope of a result, the most important first.
 var minor = []entry{
+	{
+		code:   ReferenceDiffers,
+		text:   "The simulation is outside the tolerance of the reference formula; where they differ most, it gives {1} minutes a year against the formula's {2}.",
+		remedy: "Check that the formula's assumptions fit the system.",
+	},
 	{code: NotSimulated, text: "Not simulated: {1}. The confidence interval includes the worst case for that time."},
 	{code: RareRequests, direction: Optimistic, text: "A failure that affects only the rare requests of workload {names} looks harmless in the table.", remedy: "Give those requests a higher rate."},
 	{

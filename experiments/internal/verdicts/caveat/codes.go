@@ -12,6 +12,7 @@ const (
 	GuessedMix        Code = "guessed-mix"
 	Unfulfilled       Code = "unfulfilled-work"
 	DataLoss          Code = "data-loss"
+	UnobservedLoss    Code = "unobserved-loss"
 	CanCollapse       Code = "can-collapse"
 	GuessedCapacity   Code = "guessed-capacity"
 	Unfinished        Code = "unfinished-run"
@@ -83,5 +84,6 @@ const (
 	NeverFails          Code = "never-fails"
 	RandomConnections   Code = "random-connections"
 	AxesLeftOut         Code = "axes-left-out"
+	ReferenceDiffers    Code = "reference-differs"
 	StoredRemark        Code = "stored-remark"
 )
