@@ -30,7 +30,7 @@ func TestInit(t *testing.T) {
 			t.Errorf("init does not tell of %s:\n%s", command, out.String())
 		}
 		printed := inModule(t, dir, command)
-		if command == "go run . run scenario.yaml" && !strings.Contains(printed, "not linearizable(store), for example") {
+		if command == "go run . run scenario.yaml" && !strings.Contains(printed, "linearizable(store) is violated, for example") {
 			t.Errorf("the weakness does not show:\n%s", printed)
 		}
 	}

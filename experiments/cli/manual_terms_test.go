@@ -16,7 +16,7 @@ var usualTerms = map[string]string{
 	"95 % interval":    "confidence interval",
 	"may cover less":   "may be too narrow",
 	"time-out":         "timeout",
-	"fail-over":        "failover",
+	" fail-over":       "failover", // with the space, because it is also a value of the key when-full
 	"hand-off":         "handoff",
 	"virtual time":     "simulated time",
 	"the weather":      "random delays and faults",

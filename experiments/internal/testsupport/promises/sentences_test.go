@@ -24,6 +24,7 @@ var mayReadSentences = map[string]string{
 	"experiments/systems/etcd/failover/main.go":             "the log of real etcd",
 	"experiments/internal/verdicts/method/released.go":      "old folders",
 	"experiments/internal/verdicts/method/display.go":       "methods as JSON stores them",
+	"experiments/internal/verdicts/judge/reason.go":         "reasons as JSON stores them",
 	"experiments/results/format.go":                         "old folders",
 	"experiments/internal/present/find_format1.go":          "old folders",
 	"experiments/internal/present/stored_sentences.go":      "old folders",
