@@ -63,7 +63,7 @@ func TestASagaIsAuditedInEveryStore(t *testing.T) {
 		payingSaga{store: store, faults: wipeOfStore}.expect(t, experiments.Violated, `missing at "db"`)
 		payingSaga{store: store, step: "retry: 1", declines: "30%"}.expect(t, experiments.Violated, `remains in effect at "db"`)
 		payingSaga{store: store, step: "undo: refund, timeout: 100ms"}.expect(t, experiments.Violated, "after the undo")
-		payingSaga{store: store, faults: "f: {dead-disk: db, at: 8s}, g: {crash: db, at: 8s}"}.expect(t, experiments.Undecided, "db may have lost")
+		payingSaga{store: store, faults: "f: {dead-disk: db, at: 8s}, g: {crash: db, at: 8s}"}.expect(t, experiments.Undecided, "\"db\" may have lost")
 	}
 }
 
