@@ -55,7 +55,7 @@ func ExampleRun() {
 	// nines explain oracle -v  all keys, events and measures
 	// nines explain modelling  how to model your own system
 	//
-	// A machine that always tells the truth. It is never asked twice.
+	// It is never asked twice.
 	//
 	// parameter  default  meaning
 	// wisdom     3        how much it knows (whole number)
