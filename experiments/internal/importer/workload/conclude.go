@@ -22,7 +22,7 @@ func Conclude(all []*Workload) {
 	dropSharedAddresses(all, named)
 	for _, w := range all {
 		if w.Product != "" {
-			w.keepOnlyCoordinator()
+			w.clearStoreDependencies()
 			continue
 		}
 		w.callDependencies(named)

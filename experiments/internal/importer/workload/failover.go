@@ -65,10 +65,10 @@ func askAboutOtherMembers(all []Workload, members []*Workload) {
 	}
 }
 
-// keepOnlyCoordinator clears the unresolved dependencies of a store, because settings such as POSTGRES_PASSWORD
-// describe the store itself. The exception is Patroni's etcd or ZooKeeper: without its leader lock, the primary is
-// demoted.
-func (w *Workload) keepOnlyCoordinator() {
+// clearStoreDependencies clears the unresolved dependencies of a store, because settings such as POSTGRES_PASSWORD
+// describe the store itself. If one of them is Patroni's etcd or ZooKeeper, it becomes an open question: without its
+// leader lock, the primary is demoted.
+func (w *Workload) clearStoreDependencies() {
 	const coordinators = "etcd zookeeper"
 	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return hasWord(coordinators, s.Product) })
 	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return hasWord(coordinators, m.Kind) && !m.isHint })

@@ -17,7 +17,7 @@ var displayedReasons = strings.NewReplacer(
 var failedWorkload = regexp.MustCompile(`operations of ([^\s"]+) failed$`)
 
 // DisplayReason words the Reason of a Quantity for a reader. The stored reason keeps its wording,
-// because a replay compares it with the one in the results folder.
+// so that one mapping serves the results folders of every release.
 func DisplayReason(reason string) string {
 	return failedWorkload.ReplaceAllString(displayedReasons.Replace(reason), `requests from "$1" failed`)
 }
