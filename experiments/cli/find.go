@@ -73,7 +73,7 @@ explain most.`,
 	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "simulation limit, as approximate time on two cores (default: 8s per design, at least 48s)")
 	flags.Var(zoneFlag(&o.Zone), "zone", "tolerance for designs too close to a goal to decide, as a share of its error budget or limit")
 	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
-	flags.Var(budgetFlag(&o.Rescue), "rescue", "assumed duration of an overload collapse that no trial has shown")
+	flags.Var(budgetFlag(&o.Rescue), "rescue", rescueHelp)
 	a.answerFlags(command, &o.Seed, &f.settings, &f.folder)
 	return command
 }

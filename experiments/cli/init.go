@@ -59,7 +59,7 @@ makes it available to scenarios.`,
 			return a.initialize(dir, source)
 		},
 	}
-	command.Flags().Var(nameFlag(&template), "template", "write the design of this name into FILE (default file: NAME.yaml)")
+	command.Flags().Var(nameFlag(&template), "template", "write the starter scenario of this name to FILE (default file: NAME.yaml)")
 	command.Flags().Var(nameFlag(&system), "system", "add a kind of system of this name to the source of nines")
 	command.Flags().Var(folderFlag(&source), "nines", "folder with the source of nines (default: detected automatically)")
 	_ = command.RegisterFlagCompletionFunc("template", a.completeTemplate) // the flag is there

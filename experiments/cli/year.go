@@ -24,6 +24,9 @@ import (
 // The defaults of --budget and --rescue.
 const yearBudget, yearRescue = inquiry.YearBudget, inquiry.Rescue
 
+// rescueHelp describes --rescue for every command that has it.
+const rescueHelp = "time an operator needs to end an overload collapse or restart a stuck service; used to bound the downtime from collapses too rare to appear in the trials"
+
 // yearly is one execution of the year command. The review command begins in the same way.
 type yearly struct {
 	*app
@@ -80,7 +83,7 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	assumeRatesFlag(command, &y.assumeRates)
 	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two cores; more narrows the confidence intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
-	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "assumed duration of an overload collapse that no trial has shown")
+	flags.Var(budgetFlag(&y.options.Rescue), "rescue", rescueHelp)
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping ahead")
 	y.junit.declare(flags, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
