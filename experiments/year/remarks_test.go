@@ -49,6 +49,8 @@ measure: {to: 10s}`
 		{"crash=east", "", "web and db"},
 		{"crash=b+random(1, db)", "", "web"},
 		{"crash=each(db+web)", "", ""},
+		{"crash=each(db+web)", "systems.web.machines={a: 2}", "web.balancer"},
+		{"crash=each(db+web+web.balancer)", "systems.web.machines={a: 2}", ""},
 		{"crash=each(all)", "", ""},
 		{"crash=each(a)", "", ""},
 		{"crash=random(1, a)", "", ""},

@@ -33,16 +33,49 @@ func (d design) withRatesFor(changed design) (_ design, err error) {
 		}
 	}
 	if tree != changed.tree() {
-		changed, err = changed.with(tree)
+		if changed, err = changed.with(tree); err != nil {
+			return changed, err
+		}
 	}
-	if err != nil || !d.assumesAllRates() {
-		return changed, err
+	if !d.assumesAllRates() {
+		return d.withBalancerRates(changed)
 	}
 	file, err := rates.Assume(changed.file, d.registry)
 	if err != nil {
 		return changed, err
 	}
 	return design{file.Variants[0], file, d.registry}, nil
+}
+
+// withBalancerRates lets a new, lone load balancer crash as often as the machines behind it.
+// A target such as each(host) does not include it, so it would be a single point of failure
+// that costs nothing.
+func (d design) withBalancerRates(changed design) (_ design, err error) {
+	for _, p := range d.Systems {
+		balancer := p.Name + "." + judge.BalancerRole
+		isNew := d.size(balancer) == 0 && changed.size(balancer) > 0
+		if !isNew || !slices.Contains(rates.Missing(changed.Scenario).LoneBalancers, balancer) {
+			continue
+		}
+		tree := changed.tree()
+		for _, f := range changed.Faults {
+			if changed.crashesEachMachine(f, p.Name) {
+				tree = retarget(tree, &f, "each("+f.Target.Groups[0].String()+"+"+balancer+")")
+			}
+		}
+		if changed, err = changed.with(tree); err != nil {
+			break
+		}
+	}
+	return changed, err
+}
+
+// crashesEachMachine tells whether a fault is a crash rate of the machines on which a system runs.
+func (d design) crashesEachMachine(f experiments.Fault, system string) bool {
+	host := d.hostOf(d.System(system))
+	sharesHost := func(hit string) bool { return d.hostOf(d.System(hit)) == host }
+	isCrashRate := f.Target.Each && f.Life != nil && f.Kind.Downs && f.Kind.Machinewide
+	return isCrashRate && slices.ContainsFunc(d.systemsOf(f.Name), sharesHost)
 }
 
 // assumesAllRates tells whether each machine and site without a rate of its own has an assumed one.

@@ -85,15 +85,18 @@ func (s *Stage) counts(f *experiments.Fault) bool {
 	return modes.IsRisk(*f) || f.Follows != "" && !f.Off() && modes.IsRisk(*s.Scenario.Fault(f.Follows))
 }
 
-// remarkOnSpared names the systems at which no risk is aimed, because a reader takes the answer for that of
-// the whole design. It never names one that a risk may mean.
+// remarkOnSpared names the systems that no fault with a rate may target, because a reader takes the answer
+// for that of the whole design. Of the other systems, it names a lone load balancer that never crashes.
 func (s *Stage) remarkOnSpared(w *experiments.World) {
 	var spared []string
+	loneBalancers := rates.Missing(s.Scenario).LoneBalancers
 	for _, p := range s.Scenario.Systems {
 		if !slices.ContainsFunc(s.Scenario.Faults, func(f experiments.Fault) bool {
 			return s.counts(&f) && !modes.IsRescue(&f) && rates.MayAim(w, f, p.Name)
 		}) {
 			spared = append(spared, p.Name)
+		} else if balancer := p.Name + ".balancer"; slices.Contains(loneBalancers, balancer) {
+			spared = append(spared, balancer)
 		}
 	}
 	if spared != nil {

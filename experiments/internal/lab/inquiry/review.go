@@ -71,14 +71,7 @@ func (r Review) Verdict(s *experiments.Scenario) (*present.Review, error) {
 // neverCrash returns the parts whose missing failure rate may hide a single point of failure.
 func neverCrash(s *experiments.Scenario) []string {
 	gaps := rates.Missing(s)
-	parts := gaps.Systems
-	for _, p := range s.Systems {
-		balancer, entrances := p.Name+".balancer", p.Asked()
-		if isAlone := len(entrances) == 1 && entrances[0].Machines == 1; isAlone && slices.Contains(gaps.Machines, balancer) {
-			parts = append(parts, balancer)
-		}
-	}
-	return parts
+	return slices.Concat(gaps.Systems, gaps.LoneBalancers)
 }
 
 // budgetsForRemedies is how many times the budget of a year the remedies may take.

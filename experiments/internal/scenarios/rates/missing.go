@@ -18,6 +18,9 @@ type Gaps struct {
 	Sites    []string // sites and groups of sites that hold machines of the design
 	Managed  []string // services of a provider, for which no rate is typical
 
+	// LoneBalancers are the Machines that are the only load balancer of a system, such as web.balancer.
+	LoneBalancers []string
+
 	ratedSites map[string]bool
 }
 
@@ -40,6 +43,9 @@ func Missing(s *experiments.Scenario) Gaps {
 			g.Managed = append(g.Managed, p.Name)
 		} else if own := v.machinesOf(p.Name); own != nil && p.On == "" && !slices.ContainsFunc(own, v.hasRate) {
 			g.Systems = append(g.Systems, p.Name)
+		}
+		if balancer := p.Name + ".balancer"; slices.Contains(g.Machines, balancer) && len(v.machinesOf(balancer)) == 1 {
+			g.LoneBalancers = append(g.LoneBalancers, balancer)
 		}
 	}
 	return g
