@@ -98,7 +98,16 @@ func unstruck(r *run.Result) caveat.List {
 	if slices.ContainsFunc(r.Variants, func(v run.Variant) bool { return !slices.Equal(v.Unstruck, most.Unstruck) }) {
 		where = with(r, &most)
 	}
-	return caveat.Of(caveat.Unstruck, most.Unstruck, where, longRunCommand(r))
+	remedy := "Check that each fault has a target when it is due."
+	if slices.ContainsFunc(most.Unstruck, func(name string) bool { return mayBeRare(most.Scenario.Fault(name)) }) {
+		remedy = "For rare failures, use " + longRunCommand(r) + "."
+	}
+	return caveat.Of(caveat.Unstruck, most.Unstruck, where, remedy)
+}
+
+// mayBeRare tells whether a fault can be absent from a run because the run is short or lucky.
+func mayBeRare(f *experiments.Fault) bool {
+	return f == nil || f.Life != nil || f.Every != nil || f.Follows != ""
 }
 
 // readOnly names the first load whose reads have hidden an outage of its writes.

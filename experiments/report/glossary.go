@@ -5,12 +5,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 )
 
-// glossary is the optional part of a table's legend. It defines the symbols, measures and variants
+// glossary is the optional part of a table's legend. It defines the symbols, measures and names
 // that the output shows, and takes only the lines that remain free on the screen.
 type glossary struct {
 	offset       int                      // where it belongs in the output, in bytes
@@ -25,7 +27,7 @@ func (a *answer) withGlossary(output string) string {
 	if a.glossary.measures == nil {
 		return output
 	}
-	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(), a.variantDefinitions())
+	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(), a.nameDefinitions(output))
 	const promptLines = 1
 	free := screen - strings.Count(output, "\n")
 	scrolls := free+promptLines < 0
@@ -102,24 +104,25 @@ func (a *answer) measureDefinitions() (definitions []string) {
 	return definitions
 }
 
-// variantDefinitions gives the scenario's `labels` of its variants. A changed lesson gets none,
-// because a label such as "Three copies" may no longer be true.
-func (a *answer) variantDefinitions() (definitions []string) {
+// nameDefinitions gives the scenario's `labels` of the variants, workloads and faults that an output
+// names. A changed lesson gets none, because a label such as "Three copies" may no longer be true.
+func (a *answer) nameDefinitions(output string) (definitions []string) {
 	if len(a.result.File.Changed) > 0 {
 		return nil
 	}
-	labels := a.result.File.Tree.Get("labels").Get("variants")
-	for _, v := range a.result.Variants {
-		name := v.Scenario.Name
-		written := labels.Get(name)
-		if written == nil || strings.EqualFold(written.Text, strings.ReplaceAll(name, "-", " ")) {
-			continue
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"(),+`, r) }
+	shown := strings.FieldsFunc(output, isSeparator)
+	for _, section := range []string{"variants", "load", "faults"} {
+		for _, e := range yamledit.Entries(a.result.File.Tree.Get("labels").Get(section)) {
+			name, label := e.Key.Text, strings.Join(strings.Fields(e.Value.Text), " ")
+			if !slices.Contains(shown, name) || strings.EqualFold(label, strings.ReplaceAll(name, "-", " ")) {
+				continue
+			}
+			if translator, ok := a.language.(interface{ Label(string) string }); ok {
+				label = translator.Label(label)
+			}
+			definitions = append(definitions, fmt.Sprintf("%q: %s", name, label))
 		}
-		label := strings.Join(strings.Fields(written.Text), " ")
-		if translator, ok := a.language.(interface{ Label(string) string }); ok {
-			label = translator.Label(label)
-		}
-		definitions = append(definitions, fmt.Sprintf("%q: %s", name, label))
 	}
 	return definitions
 }

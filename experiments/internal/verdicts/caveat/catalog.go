@@ -54,7 +54,7 @@ var major = []entry{
 	{
 		code: Unstruck, direction: Optimistic,
 		text:   "The {fault|faults} {few-names} never occurred{1}.",
-		remedy: "For rare failures, use {2}.",
+		remedy: "{2}",
 	},
 	{
 		code: TooFewRequests, direction: Optimistic,
