@@ -195,7 +195,8 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 		harm = lowFulfilledCaveat("the share of requests completed over a year (fulfilled)", f.Availability.Value)
 	}
 	if r.Losses > 0 {
-		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", fmt.Sprintf("about %.3g", r.Losses)))
+		rate := fmt.Sprintf("about %.3g [%.3g, %.3g]", r.Losses, r.LossInterval.Low, r.LossInterval.High)
+		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", rate))
 	}
 	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
 }
