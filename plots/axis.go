@@ -29,6 +29,8 @@ type Axis struct {
 	Names map[float64]string
 	// Unit is that of the values, where Label lacks it because Names have it. Only tables say it.
 	Unit string
+	// TableLabel replaces Label in tables, if it is set.
+	TableLabel string
 	// Settings are what the values stand for, such as distributions for their means. Only
 	// tables say them.
 	Settings map[float64]string

@@ -2,6 +2,9 @@ package plots
 
 // heading says in a table what the values of an axis are, with their unit.
 func (a Axis) heading() string {
+	if a.TableLabel != "" {
+		a.Label = a.TableLabel
+	}
 	switch {
 	case a.Durations:
 		return a.name("ns")

@@ -268,6 +268,9 @@ func (a CurveAxis) plotted() plots.Axis {
 	if a.Logarithmic {
 		axis.Scale = plots.Logarithmic
 	}
+	if hasOwnLabel := a.Labels != nil && a.Labels.X != ""; a.Subject == machineMTTF && !hasOwnLabel {
+		axis.Label, axis.TableLabel = "MTTF of a machine", a.Label
+	}
 	for k, x := range a.Places {
 		axis.Names[x], axis.Settings[x] = a.valueLabel(k), a.Values[k]
 	}
