@@ -20,6 +20,8 @@ var cold = []string{
 	"nines/experiments/internal/present/architecture", "nines/experiments/internal/present/language",
 	"nines/experiments/internal/scenarios/intro", "nines/experiments/internal/scenarios/mistake", "nines/experiments/internal/scenarios/product",
 	"nines/experiments/internal/scenarios/rates", "nines/experiments/internal/scenarios/yamledit",
+	"nines/experiments/internal/scenarios/curve", "nines/experiments/internal/scenarios/schedule", "nines/experiments/run",
+	"nines/experiments/internal/verdicts/judge", "nines/workloads/internal/edn",
 }
 
 // hot are the exceptions from cold.

@@ -100,6 +100,18 @@ func TestOwnTourGoesOnAfterAChange(t *testing.T) {
 	b.wait(`text("#clock") === "4.000 s" && text("#caption").endsWith("Dead. (Written before your changes.) (Not in the picture: moon.)")`)
 }
 
+func TestTheLastStopMarksThePrediction(t *testing.T) {
+	address := serve(t)
+	b := newBrowser(t, address)
+	for answer, want := range map[string]string{"1": "was right", "2": "was wrong"} {
+		lesson := "tour: [{at: death, say: Dead.}]\nquestion: {ask: Served, choices: [Some, All], answer: " + answer + "}\n"
+		b.open(address + linkTo("mine-"+answer, ownChallenge+lesson))
+		b.press("#choices input", " ")
+		b.press("#next")
+		b.waitFor("#caption", want)
+	}
+}
+
 func TestAnAnswerIsTakenBackIfTheRunsContradictIt(t *testing.T) {
 	address := serve(t)
 	b := newBrowser(t, address)
