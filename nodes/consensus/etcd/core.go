@@ -16,7 +16,7 @@ import (
 )
 
 // Panicked is what a member tells before an assertion of the library ends its process.
-var Panicked = &nodes.Event{Name: "library-panic", Noun: "library panic", Doc: "the library stopped a member because one of its assertions failed. This happens when a member has lost entries that it had acknowledged"}
+var Panicked = &nodes.Event{Name: "library-panic", Noun: "library panic", Doc: "a member crashed because an assertion in etcd's Raft library failed. This happens when a member has lost entries that it had acknowledged"}
 
 // A core gives a server its clock, its jitter, its disk and its network.
 type core struct {
