@@ -44,7 +44,7 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 			k.setText("do", operation)
 		}
 		if c.Together && head != "" {
-			k.setText("with", head)
+			k.setText("with", head) // starts at the same time as that call
 		} else {
 			head = name
 		}
@@ -83,7 +83,8 @@ func callSuffix(e *callgraph.Endpoint, c callgraph.Call) string {
 	return c.To.Name
 }
 
-// operationOf returns the `do` value for a call to e, or "" if the call needs none.
+// operationOf returns the `do` value (the endpoint or operation requested) for a call to e, or "" if the call needs
+// none.
 func operationOf(e *callgraph.Endpoint) string {
 	switch {
 	case hasNamedEndpoints(e.System):
@@ -119,18 +120,19 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 		given       bool
 	}{
 		{"times", formatInt(c.Times), c.Times > 1},
-		{"parallel", "true", c.Parallel},
+		{"parallel", "true", c.Parallel}, // the repetitions are concurrent
 		{"chance", callgraph.Percent(c.ChanceInBranches()), c.ChanceInBranches() < certainChance},
 		{"wait", "false", c.Detached},
+		// `query` is the time that a store takes to execute the call.
 		{"query", c.Query.String(), !c.Query.IsZero() && c.To.System.Kind != "zookeeper"},
 		{"timeout", callgraph.Duration(float64(c.Timeout)), c.Timeout > 0},
-		{"optional", "true", c.Optional},
+		{"optional", "true", c.Optional}, // the request succeeds even if the call fails
 	} {
 		if key.given {
 			k.setText(key.name, key.value)
 		}
 	}
-	if c.Workers > 0 {
+	if c.Workers > 0 { // a pool of concurrent workers is modelled as one call per worker, and c is the first
 		k.set("times", d.withComment(formatInt(c.Times), fmt.Sprintf("the first of %d workers that share these calls", c.Workers)))
 	}
 	if c.Retries > 0 {

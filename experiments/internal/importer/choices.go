@@ -53,7 +53,7 @@ func percentages(names []string, shares []float64) *document.Node {
 	var all mapBuilder
 	all.setText(names[0], "")
 	rest := 100.0
-	within := min(0.01, shares[0]/20) // so that the errors of all others are small beside the first
+	within := min(0.01, shares[0]/20) // relative rounding error; keeps the sum of errors small beside the first share
 	for i, share := range shares[1:] {
 		percent := max(1e-4, callgraph.Round(100*share, within))
 		all.setText(names[i+1], strconv.FormatFloat(percent, 'f', -1, 64)+"%")
@@ -72,9 +72,9 @@ func (d *draft) branchNamesOf(c callgraph.Call) *document.Node {
 	return document.NewList(names...)
 }
 
-// withoutOverriddenWhen removes `when` from each call whose `chance` or `share` the user has corrected without
-// also setting `when`. The corrected value then applies to all requests. before and after are the same subtree
-// without and with the corrections.
+// withoutOverriddenWhen removes `when` from each call whose `chance` (probability) or `share` (routing weight) the
+// user has corrected without also setting `when`. The corrected value then applies to all requests. before and after
+// are the same subtree without and with the corrections.
 func withoutOverriddenWhen(before, after *document.Node) *document.Node {
 	if before == nil || before == after {
 		return after

@@ -35,13 +35,14 @@ func (m *model) addOutsideStores() {
 				continue
 			}
 			if known[id] == nil {
+				// The name comes from the setting: outside-db for DB_HOST.
 				w := &workload.Workload{Name: workload.OutsideName(store.Setting), Program: store.Program, Machines: 1}
-				if m.names[w.Name] {
+				if m.usedNames[w.Name] {
 					w.Name += "-of-" + s.Name
 				}
 				added := m.add(w)
 				w.Name = added.Name
-				known[id], m.systems[w.Name], m.externalStoreSetting[added] = w, added, fmt.Sprintf("%s of %q", store.Setting, s.Name)
+				known[id], m.systemByWorkload[w.Name], m.externalStoreSetting[added] = w, added, fmt.Sprintf("%s of %q", store.Setting, s.Name)
 			}
 			caller.Call(known[id])
 		}
@@ -98,7 +99,7 @@ func (m *model) configuredCallees(s *callgraph.System) (all []*callgraph.System)
 		names = append(names, call.Likely)
 	}
 	for _, name := range names {
-		if to := m.systems[name]; to != nil && to != s {
+		if to := m.systemByWorkload[name]; to != nil && to != s {
 			all = words.Once(all, to)
 		}
 	}

@@ -70,8 +70,8 @@ func (c correctionList) mentions(name string) bool {
 	return slices.ContainsFunc(c, func(one correction) bool { return slices.Contains(one.names, name) })
 }
 
-// names tells whether the corrections mention a workload or its load.
-func (c correctionList) names(w *workload.Workload) bool {
+// mentionsWorkload tells whether the corrections mention a workload or its load.
+func (c correctionList) mentionsWorkload(w *workload.Workload) bool {
 	return c.mentions(callgraph.Plain(w.Name)) || c.namesLoadOf(w.Name)
 }
 
@@ -82,7 +82,7 @@ func (c correctionList) namesLoadOf(system string) bool {
 // removes reports whether the last correction that concerns a system removes it.
 func (c correctionList) removes(system string) bool {
 	for _, one := range slices.Backward(c) {
-		if one.isBelow("systems", system) {
+		if one.isAtOrBelow("systems", system) {
 			return one.isRemoval() && len(one.path) == 2
 		}
 	}
@@ -93,10 +93,10 @@ func (c correction) isRemoval() bool { return c.value.Kind == document.Null }
 
 // changesPath tells whether a correction is at a path, or below it.
 func (c correctionList) changesPath(path ...string) bool {
-	return slices.ContainsFunc(c, func(one correction) bool { return one.isBelow(path...) })
+	return slices.ContainsFunc(c, func(one correction) bool { return one.isAtOrBelow(path...) })
 }
 
-func (c correction) isBelow(path ...string) bool {
+func (c correction) isAtOrBelow(path ...string) bool {
 	return len(c.path) >= len(path) && slices.Equal(c.path[:len(path)], path)
 }
 
@@ -114,14 +114,17 @@ func (c correction) setsServiceKey() bool {
 // has. If they give an operator-managed store another kind, the detected product's settings are dropped.
 func (c correctionList) reclassify(w *workload.Workload) {
 	name := callgraph.Plain(w.Name)
+	// OtherStore and OtherBroker stand for products that nines has no model of.
 	isGuess := w.Sign != "" || w.Product == workload.OtherStore || w.Product == workload.OtherBroker
 	for _, one := range c {
+		// A removal of the system, of a whole key, or of an open question in missing-calls says nothing about the
+		// kind.
 		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingCallsKey)
-		makesCall := one.isBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
-		setsKind := one.isBelow("systems", name, "kind")
+		makesCall := one.isAtOrBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
+		setsKind := one.isAtOrBelow("systems", name, "kind")
 		treatsAsService := one.setsServiceKey() || makesCall
 		switch {
-		case w.Product == "" || !one.isBelow("systems", name) || dropsKey:
+		case w.Product == "" || !one.isAtOrBelow("systems", name) || dropsKey:
 		case setsKind && one.value.Text == callgraph.Service, isGuess && treatsAsService:
 			w.Program, w.Keys = workload.Program{}, nil
 		case setsKind && one.value.Text != w.Product && w.Operated:

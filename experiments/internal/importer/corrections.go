@@ -18,8 +18,8 @@ import (
 // keys that have several names. In a param.Value schema, Shorthand is the key that a bare scalar sets, and Named
 // marks a map whose keys the user chooses.
 
-// correct returns tree with the user's corrections applied, in the same way as a variant. It notes anything that
-// they add, because a misspelled name silently creates a new system or call.
+// correct returns tree with the user's corrections applied, as a scenario's variant overrides its base. It notes
+// anything that they add, because a misspelled name silently creates a new system or call.
 func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) {
 	var r document.Reader
 	if o.Corrections == nil {
@@ -43,13 +43,14 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	for _, e := range tree.Get("systems").Entries {
 		name, now := e.Key.Text, yamledit.At(corrected, "systems", e.Key.Text)
 		if now != nil && now != e.Value {
+			// A call whose probability is corrected loses `when`, which limits it to some code paths.
 			now = keepShorthands(e.Value, withoutOverriddenWhen(e.Value, now), service)
 			if endpoints := now.Get("endpoints"); endpoints != nil { // move the long endpoints map to the end
 				now = yamledit.With(yamledit.With(now, []string{"endpoints"}, nil), []string{"endpoints"}, endpoints)
 			}
 			corrected = yamledit.With(corrected, []string{"systems", name}, now)
 		}
-		// Configuring a proxy implies a separate load balancer, so drop the guess of client-side balancing.
+		// `proxy` and `forward` configure a separate load balancer, so drop the guess of client-side balancing.
 		if balancer := now.Get("balancer"); d.comments[balancer].guess && (now.Get("proxy") != nil || now.Get("forward") != nil) {
 			corrected = yamledit.With(corrected, []string{"systems", name, "balancer"}, nil)
 		}
@@ -137,6 +138,7 @@ func keepShorthands(before, after *document.Node, v param.Value) *document.Node 
 	}
 	kept := *after
 	kept.Entries = slices.Clone(after.Entries)
+	// v.Instead is a word, such as "off", that stands in place of the whole map.
 	wasShorthand := before.Kind == document.Text && before.Text != v.Instead && !v.Named && v.Shorthand != ""
 	if wasShorthand && after.Get(v.Shorthand) == nil {
 		kept.Entries = slices.Insert(kept.Entries, 0, document.NewEntry(v.Shorthand, before))

@@ -129,8 +129,8 @@ func (d *draft) inRequestOrder() (order []*callgraph.System) {
 	return order
 }
 
-// links returns the `links` map. The internet latency is zero, so that simulated and traced latencies are
-// comparable.
+// links returns the `links` map of one-way network latencies. The internet latency is zero, so that simulated and
+// traced latencies are comparable.
 func (d *draft) links() *document.Node {
 	var links mapBuilder
 	if d.Link.IsZero() {
@@ -158,9 +158,9 @@ func (d *draft) loads() (loads mapBuilder) {
 	for i, s := range systems {
 		name := "users"
 		if i > 0 {
-			name = d.names.Take(s.Name + loadSuffix)
+			name = d.usedNames.Take(s.Name + loadSuffix)
 		}
-		d.names[name] = true
+		d.usedNames[name] = true
 		loads.set(name, d.load(name, at(s)))
 	}
 	return loads
@@ -192,7 +192,7 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	}
 	const rateRounding = 0.01 // the relative error accepted to write a round rate
 	switch open := strconv.FormatFloat(callgraph.Round(rate, rateRounding), 'f', -1, 64) + "/s"; {
-	case entries[0].Rate == 0 && name != "users": // its share of all traffic is a guess, which nines year must know
+	case entries[0].Rate == 0 && name != "users": // its share of all traffic is a guess, which `nines year` must know
 		load.set("open", d.capacityGuess(open, "the input has no request rate"))
 	case entries[0].Rate == 0:
 		load.set("open", d.guess(open, "the input has no request rate"))
@@ -257,10 +257,11 @@ func (d *draft) measure() *document.Node {
 		secondsMin, secondsMax = 60, 3600
 		rounding               = 0.2 // the relative error accepted to write a round duration
 	)
+	// d.Requests() is the requests per second over all endpoints, including internal calls.
 	seconds := min(max(secondsMin, requestsMin/rateOf(d.Entries...)), secondsMax, math.Ceil(callsMax/d.Requests()))
 	var measure mapBuilder
 	measure.setText("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, rounding)))
-	if d.Traces == 0 && len(d.Entries) > 1 { // the default report has each load that the corrections leave
+	if d.Traces == 0 && len(d.Entries) > 1 { // without `report`, a run reports every load that the corrections keep
 		return measure.node()
 	}
 	var report []*document.Node

@@ -44,6 +44,7 @@ func (m *model) publishesHostPort(s *callgraph.System) bool {
 	return m.workloads[s] != nil && m.workloads[s].Published && m.servesRequests(s) && !m.isThirdPartyServer(s)
 }
 
+// isThirdPartyServer reports whether s is a well-known server that applications call, and users do not.
 func (m *model) isThirdPartyServer(s *callgraph.System) bool {
 	return m.workloads[s] != nil && m.workloads[s].IsBacking()
 }
@@ -111,8 +112,9 @@ func (m *model) guessEntries() {
 // loadSuffix is appended to a system's name to name its load. The first load is named just "users".
 const loadSuffix = "-users"
 
-// withCorrectedLoads returns entries plus the systems whose loads (NAME-users) the corrections refer to. It puts
-// another system first if it can, because the first load is named "users" and would not match such a correction.
+// withCorrectedLoads returns entries plus the systems whose loads (NAME-users) the user's corrections (--with) refer
+// to. It puts another system first if it can, because the first load is named "users" and would not match such a
+// correction.
 func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all []*callgraph.System) {
 	isNamed := func(s *callgraph.System) bool { return m.corrections.namesLoadOf(s.Name) }
 	others := slices.DeleteFunc(slices.Concat(entries, uncalled), isNamed)
@@ -122,9 +124,9 @@ func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all [
 	return all
 }
 
-// namesAllLoads reports whether the corrections refer to the load of every possible entry point as NAME-users.
-// They were then written for a scenario in which the load "users" calls an auxiliary tool, so the tools must be
-// kept.
+// namesAllLoads reports whether the corrections refer to the load of every possible entry point as NAME-users. They
+// were then written for a scenario in which the load "users" calls an auxiliary program, such as an admin console, so
+// those programs must be kept.
 func (c correctionList) namesAllLoads(all []workload.Workload) bool {
 	services := slices.DeleteFunc(slices.Clone(all), func(w workload.Workload) bool { return w.Product != "" || w.Role.IsAuxiliary() })
 	entries := slices.DeleteFunc(slices.Clone(services), func(w workload.Workload) bool {
@@ -137,7 +139,7 @@ func (c correctionList) namesAllLoads(all []workload.Workload) bool {
 // removed only if a kept service already reaches one of its brokers, so the broker still has a producer.
 func (m *model) withoutConsumers(services []*callgraph.System) (kept []*callgraph.System) {
 	behind := map[*callgraph.System]bool{}
-	isFed := func(to *callgraph.System) bool { return to.Topic && behind[to] }
+	isFed := func(to *callgraph.System) bool { return to.Topic && behind[to] } // a broker that a kept service reaches
 	slices.SortStableFunc(services, func(a, b *callgraph.System) int {
 		return cmp.Or(spans.CompareBool(m.mayConsume(a), m.mayConsume(b)), len(callees(b))-len(callees(a)))
 	})

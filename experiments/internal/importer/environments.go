@@ -44,6 +44,7 @@ func selectEnvironment(sources *input.Sources, wanted string, c correctionList) 
 	s := &selection{sources: sources, traced: traces.Spans, choices: slices.Clip(sources.Choices), gaps: sources.Gaps}
 	s.traceNotes = slices.Concat(traces.Notes, spanNotes)
 	s.workloads, s.workloadNotes = sources.Workloads()
+	// Neither the traces nor the choice of files matched wanted, so only a namespace can.
 	mustBeNamespace := wanted != "" && traces.Name == "" && !sources.HasEnvironment
 	if mustBeNamespace {
 		if err := checkNamespace(wanted, s.workloads); err != nil {
@@ -53,7 +54,7 @@ func selectEnvironment(sources *input.Sources, wanted string, c correctionList) 
 	if !sources.IsCompose() {
 		s.chooseNamespaces(wanted, traces.Name, c)
 	}
-	appconfig.Ask(sources.Configs, s.workloads, wanted)
+	appconfig.Ask(sources.Configs, s.workloads, wanted) // adds what files such as application.yml suggest
 	return s, nil
 }
 
@@ -151,24 +152,27 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 	}
 	workloads, _ := s.sources.Manifests.WorkloadsIn(choice)
 	d := newDraft(merge(graph, slices.Clone(workloads), nil))
-	d.scenario()
+	d.scenario() // fills d.usedNames
 	for _, w := range workloads {
-		name := callgraph.Plain(w.Name)
-		system := d.systems[w.Name]
+		name := callgraph.Plain(w.Name) // as a scenario spells it
+		system := d.systemByWorkload[w.Name]
 		if system != nil && !d.inNoTrace[system] {
 			continue // it has the name that the traces give it
 		}
-		d.names[name] = true // also of a tool, which a correction brings back
-		// The first load is users. Among several environments, corrections can make that of another the first.
+		d.usedNames[name] = true // even if it was excluded, like an admin console: a correction can restore it
+		// The load (simulated clients) of the first entry point is named "users", and any other NAME-users. If no
+		// environment is excluded, corrections can put another entry point first, so every NAME-users is possible.
 		hasFirstLoad := choice.Left != nil && len(d.Entries) > 0 && system == d.Entries[0].To.System
 		if !hasFirstLoad {
-			d.names[name+loadSuffix] = true
+			d.usedNames[name+loadSuffix] = true
 		}
 	}
-	for system := range d.externalStoreSetting { // an answer may give this name to a store of the taken environment
-		delete(d.names, system.Name)
+	// Stores that no file defines have generated names, such as outside-db. A correction that uses such a name may be
+	// adding a store to the chosen environment, so it does not show that another environment is needed.
+	for system := range d.externalStoreSetting {
+		delete(d.usedNames, system.Name)
 	}
-	return d.names
+	return d.usedNames
 }
 
 // graph infers the call graph of the selected spans. It is empty if there are none.

@@ -66,10 +66,12 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if out.invalid != nil {
 		return out.invalid
 	}
+	// These keys describe the system and its clients.
 	kept := []string{"sites", "links", "clocks", "systems", "load", "products", "files"}
 	tree := mapBuilder(slices.DeleteFunc(slices.Clone(out.file.Tree.Entries), func(e document.Entry) bool { return !slices.Contains(kept, e.Key.Text) }))
 	entries := slices.DeleteFunc(slices.Clone(out.entries), func(e entry) bool {
 		load := tree.node().Get("load").Get(e.load)
+		// The user's corrections may have removed the load, or the endpoint from `asks`, its request mix.
 		return load == nil || e.operation != "" && load.Get("asks").Get(e.operation) == nil
 	})
 	if len(entries) > entriesMax {
@@ -102,7 +104,7 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if err != nil {
 		return err
 	}
-	o.Replications = 1
+	o.Replications = 1 // one run, with one seed
 	result, err := run.Execute(file, o)
 	if err != nil {
 		return err
@@ -138,7 +140,7 @@ func (out *Import) length(rate float64) time.Duration {
 	if slices.ContainsFunc(out.entries, func(e entry) bool { return e.Requests == 0 }) {
 		shortest = tracesMin * time.Second / callgraph.RateGuessed
 	}
-	return max(shortest, time.Duration(1e9*min(requestsWanted/rate, callsMax/out.calls, longest)).Round(time.Millisecond))
+	return max(shortest, time.Duration(1e9*min(requestsWanted/rate, callsMax/out.totalRate, longest)).Round(time.Millisecond))
 }
 
 // measures returns the expressions for the availability, p50 and p99 of the entry point, in that order.
@@ -158,6 +160,7 @@ func optional(value float64, isKnown bool) *float64 {
 // fit compares the traced rate, error rate and latencies of e with the results of a simulation of the given
 // length. The status is Undecided if either side has too few requests.
 func (e entry) fit(length time.Duration, yield, p50, p99 experiments.Quantity) Fit {
+	// The producers of a topic that is an entry point have no spans, so its latency and errors are unknown.
 	offered, timed := float64(yield.Den), !e.To.System.Topic
 	f := Fit{Load: e.load, System: e.To.System.Name, Endpoint: e.operation, Requests: e.Requests, Status: Undecided}
 	f.Traced = Numbers{

@@ -42,11 +42,12 @@ func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
 	if s.Kind == callgraph.Service || !d.inNoTrace[s] {
 		return ""
 	}
-	inLine := namePattern.FindAllString(e.Source, -1)
+	inLine := namePattern.FindAllString(e.Source, -1) // the words of the YAML line with the error
 	hasServiceKey := slices.ContainsFunc(d.corrections, func(c correction) bool {
-		return c.isBelow("systems", s.Name) && (c.setsServiceKey() || c.isBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
+		return c.isAtOrBelow("systems", s.Name) && (c.setsServiceKey() || c.isAtOrBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
 	})
 	cause := mistake.Of(e)
+	// NotMeasured: the scenario asks for a metric that this kind of system does not have.
 	if lacksMeasure := cause.Kind == mistake.NotMeasured && cause.Name == s.Name; !hasServiceKey && !lacksMeasure {
 		return ""
 	}
@@ -77,7 +78,7 @@ func (d *draft) hintOfZones(cause mistake.Error) string {
 		sites = append(sites, d.sites[zone])
 	}
 	for _, name := range namePattern.FindAllString(cmp.Or(cause.Name, cause.Value), -1) {
-		isStalePlaceholder := !slices.Contains(sites, name) && slices.Contains(guessedZones, name)
+		isStalePlaceholder := !slices.Contains(sites, name) && slices.Contains(placeholderZones, name)
 		if sites != nil && isStalePlaceholder {
 			return fmt.Sprintf("%q was a placeholder for an unnamed zone, and the sites are now %s", name, words.List(words.Quoted(sites), "and"))
 		}

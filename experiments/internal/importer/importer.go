@@ -47,10 +47,10 @@ type Import struct {
 	// Warnings are those that each command gives for the scenario, except those that repeat Guesses and Notes.
 	Warnings []string `json:"warnings,omitempty"`
 
-	invalid error // the validation error of the scenario, which Check returns
-	file    *experiments.File
-	entries []entry
-	calls   float64 // requests per second, summed over all endpoints
+	invalid   error // the validation error of the scenario, which Check returns
+	file      *experiments.File
+	entries   []entry
+	totalRate float64 // requests per second, summed over all endpoints
 }
 
 // System describes an imported system, and which inputs it was found in.
@@ -100,12 +100,13 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	m.addUnreadInputGaps(taken.gaps)
 	d := newDraft(m)
+	// The placeholders let a correction remove a key that this import did not write.
 	drafted := m.corrections.withRemovalPlaceholders(d.scenario())
 	tree, err := d.correct(drafted, o)
 	if err != nil {
 		return nil, d.withHints(err, drafted)
 	}
-	tree = d.listMissingCalls(drafted, tree)
+	tree = d.listMissingCalls(drafted, tree) // lists the gaps that the corrections leave open
 	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
 	if o.Corrections != nil { // an invalid corrected scenario is never written, so errors must not name the output file
 		o.Name = "the corrected scenario"
@@ -117,7 +118,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	out.Guesses = d.guessesIn(tree)
 	out.Unknown = m.unknowableProperties()
 	out.describe(m, tree.Get("systems"))
-	out.entries, out.calls = d.entries, m.Requests()
+	out.entries, out.totalRate = d.entries, m.Requests()
 	if out.file != nil {
 		out.Warnings = out.file.Caveats.Without(caveat.Guessed, caveat.MissingCall).Warnings()
 	}
@@ -138,6 +139,7 @@ func (out *Import) describe(m *model, kept *document.Node) {
 		if kept.Get(s.Name) == nil {
 			continue
 		}
+		// An external store, such as a managed database, has a made-up workload but is in no manifest.
 		out.Systems = append(out.Systems, System{s.Name, s.Kind, !m.inNoTrace[s], m.workloads[s] != nil && m.externalStoreSetting[s] == ""})
 		for _, to := range callees(s) {
 			if kept.Get(to.Name) != nil {
@@ -149,11 +151,11 @@ func (out *Import) describe(m *model, kept *document.Node) {
 
 // callees returns the distinct systems that s calls or delivers messages to, sorted by name.
 func callees(s *callgraph.System) []*callgraph.System {
-	return slices.Compact(slices.SortedFunc(calledBy(s), byName))
+	return slices.Compact(slices.SortedFunc(eachCallee(s), byName))
 }
 
-// calledBy yields the same systems as callees, but unsorted and with duplicates, which is cheaper.
-func calledBy(s *callgraph.System) iter.Seq[*callgraph.System] {
+// eachCallee yields the same systems as callees, but unsorted and with duplicates, which is cheaper.
+func eachCallee(s *callgraph.System) iter.Seq[*callgraph.System] {
 	return func(yield func(*callgraph.System) bool) {
 		for _, e := range s.Endpoints {
 			for i := range e.Calls {

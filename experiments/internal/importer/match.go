@@ -25,7 +25,7 @@ func normalizedName(name string) string {
 			return unicode.ToLower(c)
 		}
 		return -1
-	}, strings.TrimPrefix(name, "unknown_service:"))
+	}, strings.TrimPrefix(name, "unknown_service:")) // OpenTelemetry's prefix for a service without a name
 	for _, suffix := range []string{"service", "svc"} {
 		name = cmp.Or(strings.TrimSuffix(name, suffix), name)
 	}

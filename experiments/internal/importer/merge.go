@@ -20,10 +20,10 @@ type model struct {
 	workloads      map[*callgraph.System]*workload.Workload
 	inNoTrace      map[*callgraph.System]bool   // systems that appear in no trace, not even as a callee (unlike System.Untraced)
 	uncertainMatch map[*callgraph.System]string // for an uncertain match, the workload and its namespace, as shown to the user
-	names          callgraph.Names              // the names in use for systems, loads and sites
+	usedNames      callgraph.Names              // the names in use for systems, loads and sites
 	notes          []string
 
-	systems              map[string]*callgraph.System // by the name of the workload
+	systemByWorkload     map[string]*callgraph.System // by the name of the workload
 	externalStoreSetting map[*callgraph.System]string // the setting with the address of a store that no file describes
 	loadTested           map[string]bool              // the workloads that a load generator calls
 	droppedCyclicCalls   []string                     // describes the calls that were dropped to avoid cycles
@@ -45,7 +45,7 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 		workloads:            map[*callgraph.System]*workload.Workload{},
 		inNoTrace:            map[*callgraph.System]bool{},
 		uncertainMatch:       map[*callgraph.System]string{},
-		names:                callgraph.Reserved(),
+		usedNames:            callgraph.Reserved(), // words that no system may be named
 		externalStoreSetting: map[*callgraph.System]string{},
 		loadTested:           map[string]bool{},
 		corrections:          c,
@@ -53,11 +53,12 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 	for i := range workloads {
 		c.reclassify(&workloads[i])
 	}
-	workloads, m.notes = workload.JoinClusters(workloads, c.names)
+	// A primary and its replicas, for example, become one workload.
+	workloads, m.notes = workload.JoinClusters(workloads, c.mentionsWorkload)
 	for _, s := range g.Systems {
-		m.names[s.Name] = true
+		m.usedNames[s.Name] = true
 	}
-	m.systems = m.match(workloads)
+	m.systemByWorkload = m.match(workloads)
 	var onlyTraced, onlyDeclared []string
 	for _, s := range g.Systems {
 		if m.workloads[s] == nil {
@@ -65,8 +66,8 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 		}
 	}
 	for _, w := range m.unmatched(workloads) {
-		m.systems[w.Name] = m.add(w)
-		onlyDeclared = append(onlyDeclared, m.systems[w.Name].Name)
+		m.systemByWorkload[w.Name] = m.add(w)
+		onlyDeclared = append(onlyDeclared, m.systemByWorkload[w.Name].Name)
 	}
 	if g.Traces > 0 && workloads != nil && onlyTraced != nil {
 		m.note("In the traces, but in no manifest: %s.", words.List(words.Quoted(onlyTraced), "and"))
@@ -85,7 +86,7 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 		m.note("Excluded calls that would form a dependency cycle: %s.", words.List(m.droppedCyclicCalls, "and"))
 	}
 	m.findGaps()
-	m.addUnsplitGaps()
+	m.addUnsplitGaps() // for calls that depend on who called the service, but are modelled as random
 	m.dropCallsToRemoved()
 	m.noteUnreached()
 	return m
@@ -102,6 +103,8 @@ var auxiliaries = map[workload.Role]string{
 func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
 	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
 	hasService := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() && w.Product == "" })
+	// If the corrections name the clients of every entry point NAME-users, then the first group of clients, which is
+	// named "users", must call an auxiliary program.
 	lacksUsers := m.Traces == 0 && m.corrections.namesAllLoads(workloads)
 	dropsAuxiliaries := hasApplication && !lacksUsers
 	var left []string
@@ -114,8 +117,8 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 			w.Role = workload.Server
 		}
 		switch {
-		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrections.names(w):
-		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrections.names(w):
+		case m.systemByWorkload[w.Name] != nil, w.IsAbsorbed && !m.corrections.mentionsWorkload(w):
+		case w.Role.IsAuxiliary() && dropsAuxiliaries && !m.corrections.mentionsWorkload(w):
 			left = append(left, fmt.Sprintf("%q (%s)", w.Name, auxiliaries[w.Role]))
 		default:
 			kept = append(kept, w)
@@ -129,7 +132,7 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 
 // add makes the system of a workload that no trace shows.
 func (m *model) add(w *workload.Workload) *callgraph.System {
-	s := &callgraph.System{Name: m.names.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: workload.IsBroker(w.Product)}
+	s := &callgraph.System{Name: m.usedNames.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: workload.IsBroker(w.Product)}
 	s.Endpoints = []*callgraph.Endpoint{{System: s, Write: w.Product != ""}}
 	m.Systems, m.workloads[s], m.inNoTrace[s] = append(m.Systems, s), w, true
 	return s
@@ -143,7 +146,7 @@ func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 		return from == to
 	}
 	seen[from] = true
-	for next := range calledBy(from) {
+	for next := range eachCallee(from) {
 		if leadsTo(next, to, seen) {
 			delete(seen, from)
 			return true

@@ -51,6 +51,7 @@ func (d *draft) addMeshKeys(k *mapBuilder, from *callgraph.System, c callgraph.C
 // The callers' sidecars implement these features, but in a scenario the keys would apply to all callers.
 func (d *draft) dropSidecarKeys(k *mapBuilder, s *callgraph.System) {
 	isOfSidecar := func(e document.Entry) bool {
+		// `eject` is outlier detection, `redispatch` retries on another machine, and `balance` is the algorithm.
 		return slices.Contains([]string{"eject", "redispatch", "balance"}, e.Key.Text)
 	}
 	goesAround := func(from *callgraph.System) bool {

@@ -48,7 +48,7 @@ func (m *model) findGaps() {
 		if isService && !m.inNoTrace[s] {
 			m.findUntracedStores(s)
 		}
-		if w.Role == workload.Scheduler && !getsRequests(s) {
+		if w.Role == workload.Scheduler && !getsRequests(s) { // it only runs periodic tasks
 			continue
 		}
 		hasSpans := !m.inNoTrace[s] && !s.Untraced
@@ -56,7 +56,7 @@ func (m *model) findGaps() {
 			if hasSpans && !call.OfRedundancy {
 				continue
 			}
-			g := gap{MissingCall: call, caller: s, target: m.systems[call.Likely]}
+			g := gap{MissingCall: call, caller: s, target: m.systemByWorkload[call.Likely]}
 			if !isService {
 				g.caller = m.gapOwner()
 			}
@@ -79,6 +79,7 @@ func (m *model) gapOwner() *callgraph.System {
 func (m *model) findUntracedStores(s *callgraph.System) {
 	isTraced := func(kind string) bool {
 		return slices.ContainsFunc(callees(s), func(to *callgraph.System) bool {
+			// OtherStore is a product that nines has no model of, so any traced store may be it.
 			return to.Kind == kind || kind == workload.OtherStore && to.Kind != callgraph.Service
 		})
 	}
@@ -99,10 +100,12 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 // findUncalled records a gap for each system that has no known caller and is not an entry point. Its address is
 // probably hard-coded in some service.
 func (m *model) findUncalled() {
+	// Without requests, periodic schedulers and auxiliary programs (such as admin consoles) need no caller.
 	needed := filter(m.Systems, func(s *callgraph.System) bool {
 		return getsRequests(s) || m.role(s) != workload.Scheduler && !m.role(s).IsAuxiliary() && !m.isKafkaCoordinator(s)
 	})
 	for _, s := range uncalledAmong(needed) {
+		// The last test is whether the user's corrections configure its simulated clients, load.NAME-users.
 		hasUsers := s == m.Entries[0].To.System || m.getsExternalTraffic(s) || m.publishesHostPort(s) || m.corrections.changesLoad(s.Name+loadSuffix)
 		if hasUsers {
 			continue
@@ -165,7 +168,7 @@ func (d *draft) missingCalls(k *mapBuilder, s *callgraph.System) {
 	var names mapBuilder
 	for _, g := range d.gaps {
 		if g.caller == s {
-			names.setText(g.Name, "open")
+			names.setText(g.Name, "open") // only the key is used
 		}
 	}
 	if names != nil {

@@ -24,7 +24,8 @@ func (d *draft) setMachines(k *mapBuilder, s *callgraph.System, key string) int6
 	} else if w != nil {
 		count = w.Machines
 	}
-	if d.uncertainMatch[s] != "" && s.Kind == callgraph.Service { // a wrong match must hide no single point of failure
+	// If a traced service was paired with the wrong manifest, its replicas must not hide a single point of failure.
+	if d.uncertainMatch[s] != "" && s.Kind == callgraph.Service {
 		count = min(count, max(1, s.Instances))
 	}
 	n := document.NewText(formatInt(count))
@@ -64,7 +65,8 @@ func (d *draft) setMachines(k *mapBuilder, s *callgraph.System, key string) int6
 	return max(count, 1)
 }
 
-// bySite turns a number of machines into a map of sites, with the same comment.
+// bySite turns a number of machines into a map of sites, with the same comment. The marker guess(N), which makes
+// other commands warn, is kept only if there is one site.
 func (d *draft) bySite(total *document.Node, byZone map[string]int64) *document.Node {
 	var at mapBuilder
 	for _, zone := range d.zones {
@@ -129,7 +131,7 @@ func (d *draft) zonesOf(s *callgraph.System) []string {
 	return d.zones[:min(1, len(d.zones))]
 }
 
-var guessedZones = []string{"zone-a", "zone-b", "zone-c"}
+var placeholderZones = []string{"zone-a", "zone-b", "zone-c"}
 
 // findSites sets d.zones and d.sites from the zones that the input names, and returns the `sites` map. If pods are
 // spread over zones but fewer than two are named, placeholders bring the number to three.
@@ -142,7 +144,7 @@ func (d *draft) findSites() *document.Node {
 		}
 		if w := d.workloads[s]; w != nil {
 			d.zones, spread = append(d.zones, w.ZoneNames...), spread || w.Zones
-			if zone := w.Replication.ArbiterZone; zone != "" {
+			if zone := w.Replication.ArbiterZone; zone != "" { // of MongoDB's vote-only members
 				d.zones = append(d.zones, zone)
 			}
 			if w.Pool != nil {
@@ -153,14 +155,14 @@ func (d *draft) findSites() *document.Node {
 	slices.Sort(d.zones)
 	d.zones = slices.Compact(d.zones)
 	unnamed := spread && len(d.zones) < 2
-	for _, name := range guessedZones[min(len(guessedZones), len(d.zones)):] {
+	for _, name := range placeholderZones[min(len(placeholderZones), len(d.zones)):] {
 		if unnamed {
 			d.zones = words.Once(d.zones, name)
 		}
 	}
 	for _, zone := range d.zones {
-		d.sites[zone] = d.names.Take(zone, "zone-"+zone)
-		sites.setText(d.sites[zone], "0")
+		d.sites[zone] = d.usedNames.Take(zone, "zone-"+zone)
+		sites.setText(d.sites[zone], "0") // a system has no machines there by default
 	}
 	n := sites.node()
 	if unnamed {

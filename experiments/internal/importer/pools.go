@@ -25,14 +25,14 @@ func (d *draft) findPools() {
 	known := map[*workload.Pool]*pool{}
 	for _, s := range d.Systems {
 		w := d.workloads[s]
-		if w == nil || w.Pool == nil || s.Kind == "sqs" {
+		if w == nil || w.Pool == nil || s.Kind == "sqs" { // SQS runs at its provider
 			continue
 		}
 		if s.Zones != nil && w.Pool.Machines > 1 { // traces show where it really runs
 			continue
 		}
 		if known[w.Pool] == nil {
-			known[w.Pool] = &pool{Pool: w.Pool, name: d.names.Take(w.Pool.Name)}
+			known[w.Pool] = &pool{Pool: w.Pool, name: d.usedNames.Take(w.Pool.Name)}
 			d.pools = append(d.pools, known[w.Pool])
 		}
 		known[w.Pool].guests = append(known[w.Pool].guests, s)
@@ -76,6 +76,8 @@ func (d *draft) zonesOfNodes(p *pool) (zones []string) {
 	return zones[:min(len(zones), int(p.Machines))]
 }
 
+// pool returns the scenario entry for p. A guessed node count is written as guess(N), so that other commands warn
+// about it.
 func (d *draft) pool(p *pool) *document.Node {
 	machines := document.NewText(formatInt(p.Machines))
 	if p.Guess != "" {

@@ -61,8 +61,9 @@ func (d *draft) printEntry(b *strings.Builder, e document.Entry, indent string, 
 	b.WriteByte('\n')
 }
 
-// commentsIn returns the comments of n and its descendants, formatted for printing. If key is not empty, the
-// comment on a guess names it, because the value shares its line with other keys.
+// commentsIn returns the comments of n and its descendants, formatted for printing. If key is not empty, the comment
+// on a guess names it, because the value shares its line with other keys. A guess is a value that the input does not
+// give. One written as guess(VALUE) needs no such label.
 func (d *draft) commentsIn(n *document.Node, key string) (all []string) {
 	switch c := d.comments[n]; {
 	case c.text == "":

@@ -105,7 +105,7 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	case g.Kind == "":
 		return Question{Text: fmt.Sprintf("What else %s depend on? %s.", who, why), Advice: "If nothing:", Answer: closing}
 	}
-	name := d.names.Take(workload.OutsideName(g.Name))
+	name := d.usedNames.Take(workload.OutsideName(g.Name)) // an unused name, such as outside-db for DB_HOST
 	q.Text = fmt.Sprintf("What %s call at %s? %s.", who, g.Name, why)
 	q.Advice = fmt.Sprintf("If requests do not depend on it, uncomment only the %s ending in ~.", words.Agree(len(closing), "line", "lines"))
 	q.Answer = []string{fmt.Sprintf("systems.%s: %s", name, smallest(g.Kind))}
@@ -132,10 +132,11 @@ func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	for _, g := range alike {
 		keys := keysOfCall(g.target.Kind)
 		if d.role(g.target) == workload.Worker {
-			keys = "{wait: false}"
+			keys = "{wait: false}" // an asynchronous call to a background worker
 		}
 		q.Answer = words.Once(q.Answer, callLine(g.caller, g.Name, keys))
 	}
+	// Once it has a caller, remove the simulated clients (NAME-users) that it got as a guessed entry point.
 	if load := g.Name + loadSuffix; d.isGuess(tree, "load", load, "calls") {
 		q.Answer = append(q.Answer, "load."+load+": ~")
 	}

@@ -43,8 +43,8 @@ func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 }
 
 // loadsByReach returns the load names, sorted so that the one which depends on the most systems is first, because
-// nines year explains the first goal. It omits loads whose target may turn out to be an internal service, because
-// answering that question removes the load.
+// `nines year` explains the first goal. It omits loads whose target may turn out to be an internal service, because
+// answering the question of which service calls it removes the load.
 func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
 	reach := map[string]int{}
 	for _, e := range d.entries {

@@ -45,9 +45,9 @@ func couldHave(tree *document.Node, path []string) bool {
 		return false
 	case path[depthOfKeys] == missingCallsKey, depth == depthOfKeys && slices.Contains(serviceKeys, key):
 		return true
-	case key == "machines": // in a store it is a synonym
+	case key == "machines": // in a store it is a synonym of the key for its size, such as `replicas`
 		return yamledit.Spelled(parent.Get("kind")) == callgraph.Service
-	case parent.Get("endpoints") != nil && slices.Contains(endpointKeys, key):
+	case parent.Get("endpoints") != nil && slices.Contains(endpointKeys, key): // the key belongs in an endpoint
 		return false
 	case path[last-1] == "calls": // without traces, a service has no endpoints and its calls are guesses
 		return last-1 == depthOfKeys && yamledit.At(tree, "systems", path[last]) != nil
@@ -65,6 +65,7 @@ func (m *model) dropCallsToRemoved() {
 			if !m.corrections.removes(name) {
 				return false
 			}
+			// `groups` holds a broker's consumer groups.
 			isCallCorrected := m.corrections.changesPath("systems", s.Name, "calls", name) || m.corrections.changesPath("systems", s.Name, "groups", name)
 			if isCallCorrected {
 				return false
@@ -78,7 +79,7 @@ func (m *model) dropCallsToRemoved() {
 	}
 	m.jobQueues = slices.DeleteFunc(m.jobQueues, func(h jobQueue) bool { return m.corrections.removes(h.worker.Name) })
 	if len(m.Entries) > 1 && m.Traces == 0 {
-		first := m.Entries[0] // whose load the measures name
+		first := m.Entries[0] // kept, because measures such as yield(users) refer to its simulated clients
 		m.Entries = slices.DeleteFunc(m.Entries, func(e *callgraph.Entry) bool {
 			return e != first && m.corrections.removes(e.To.System.Name) && !m.corrections.namesLoadOf(e.To.System.Name)
 		})

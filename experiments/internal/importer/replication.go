@@ -15,7 +15,7 @@ import (
 
 // The products of nines are replicated by default. The real ones are not, so a scenario must say what the files show.
 
-// The largest replication factor and number of controllers that the kind log accepts.
+// The largest replication factor and number of controllers that `kind: log`, the model of Kafka, accepts.
 const kafkaCopiesMax, votersMax = 9, 9
 
 // hasUnreplicatedQueue reports whether w has several brokers but no sign of replicated queues, so that each queue
@@ -44,10 +44,10 @@ func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) 
 				d.note("Kafka cluster %q has fewer than three controllers or ZooKeeper servers. While one is down, no topic partition can elect a new leader.", s.Name)
 			}
 		}
-	case w.Replication.Arbiters > 0 && w.Failover:
+	case w.Replication.Arbiters > 0 && w.Failover: // MongoDB's vote-only members, with automatic failover
 		k.set("arbiters", d.arbiters(s, w.Replication))
 		if w.Replication.MajorityWrites { // which is not the default with an arbiter
-			settings.setText("w", "majority")
+			settings.setText("w", "majority") // the write concern
 		}
 	case w.Product == "rabbitmq":
 		settings.setText("x-queue-type", "quorum")
@@ -59,7 +59,7 @@ func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) 
 	}
 }
 
-// topicReplication returns Kafka's replication settings, with the replication factor capped at most.
+// topicReplication returns Kafka's replication settings, with the replication factor limited to the value of most.
 func (d *draft) topicReplication(r workload.Replication, most int64) (settings mapBuilder) {
 	copies := min(cmp.Or(r.Copies, 1), most)
 	if settings.setText("replication.factor", formatInt(copies)); r.Copies == 0 {

@@ -31,8 +31,8 @@ func hasNamedEndpoints(s *callgraph.System) bool {
 	return s.Kind == callgraph.Service && len(s.Endpoints) > 1
 }
 
-// system returns the scenario entry for s. A queue with several consuming services becomes a log, which delivers
-// every message to each of them.
+// system returns the scenario entry for s. A queue with several consuming services becomes a Kafka-like log, which
+// delivers every message to each of them.
 func (d *draft) system(s *callgraph.System) *document.Node {
 	var k mapBuilder
 	kind := s.Kind
@@ -64,11 +64,13 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.missingCalls(&k, s)
 	case s.Topic:
 		if machineCountKeys[kind] == "brokers" && !d.inNoTrace[s] {
+			// Kafka's linger.ms: how long a producer waits to fill a batch.
 			k.set("linger", d.withComment("0s", "included in the producers' service times"))
 		}
 		d.consumers(&k, s, kind)
 	default:
 		failsOver := d.workloads[s] != nil && d.workloads[s].Failover
+		// "primary" is the generic store with a primary and standbys.
 		if machines > 1 && !failsOver && slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind) {
 			k.set("failover", d.guess("false", "manifests do not show whether a replica takes over"))
 		}
@@ -139,9 +141,9 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 		d.deployment(k, s, threads, working/float64(machines))
 		d.dropSidecarKeys(k, s)
 	}
-	needsBalancer := machines > 1 || k.node().Get("deploy") != nil
+	needsBalancer := machines > 1 || k.node().Get("deploy") != nil // `deploy`: it is a Kubernetes Deployment
 	if needsBalancer && k.node().Get("balancer") == nil {
-		if k.setText("balancer", "caller"); d.workloads[s] == nil {
+		if k.setText("balancer", "caller"); d.workloads[s] == nil { // client-side load balancing
 			k.set("balancer", d.guess("caller", "traces show no proxy and no health check"))
 		}
 	}
@@ -162,7 +164,7 @@ func (d *draft) service(k *mapBuilder, s *callgraph.System, machines int64) {
 	for _, e := range s.Endpoints {
 		var one mapBuilder
 		if e.Write && !slices.ContainsFunc(e.Calls, func(c callgraph.Call) bool { return c.To.Write }) {
-			one.setText("do", "write")
+			one.setText("do", "write") // marks the endpoint as a write, which none of its calls shows
 		}
 		d.endpoint(&one, e)
 		endpoints.set(e.Name, one.node())
@@ -182,7 +184,8 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 		}
 	}
 	for _, e := range w.Keys {
-		if e.Key.Text == "autoscale" && d.uncertainMatch[s] != "" { // an uncertain match must not add replicas through the minimum
+		// If s may be paired with the wrong manifest, the autoscaler's minimum must not add replicas.
+		if e.Key.Text == "autoscale" && d.uncertainMatch[s] != "" {
 			e.Value = yamledit.With(e.Value, []string{"min"}, nil)
 		}
 		k.set(e.Key.Text, e.Value)
@@ -208,7 +211,8 @@ func (d *draft) deployment(k *mapBuilder, s *callgraph.System, threads int64, wo
 	}
 }
 
-// endpoint adds the service times, error rate and calls of e to k.
+// endpoint adds the service times, error rate and calls of e to k. `service` is the processing time before the calls,
+// and `service-after` the time after they return.
 func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	if d.inNoTrace[e.System] {
 		k.set("service", d.capacityGuess(d.guessTime(e), "not measured by any trace"))
@@ -237,7 +241,7 @@ func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 // connections raises the connection limit of the store s if the traced queries could approach the product's
 // default.
 func (d *draft) connections(k *mapBuilder, s *callgraph.System) {
-	var open float64
+	var open float64 // the mean number of queries in flight, by Little's law
 	for _, caller := range d.Systems {
 		for _, e := range caller.Endpoints {
 			for _, c := range e.Calls {

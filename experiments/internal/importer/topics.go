@@ -27,13 +27,13 @@ const (
 // gets one consumer group per service. A queue has only one consuming service, which it calls directly.
 func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 	var groups mapBuilder
-	// These words already select machines of a log, so no group can use them as its name.
+	// In a fault's target, these words select machines of a log, so no group can use them as its name.
 	names := callgraph.Names{"broker": true, "controller": true, "partition": true, "offsets": true, "leader": true, "balancer": true}
 	partitions := int64(1)
 	for _, e := range s.Consumers {
 		var call, calls, group mapBuilder
 		if hasNamedEndpoints(e.System) {
-			call.setText("do", e.Name)
+			call.setText("do", e.Name) // the endpoint to call
 		}
 		calls.set(e.System.Name, call.node())
 		needed := int64(math.Ceil(consumerHeadroom * s.Endpoints[0].Rate * d.secondsPerMessage(e)))

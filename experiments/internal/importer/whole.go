@@ -76,8 +76,8 @@ var endpointKeys = []string{"service", "service-after", "errors", "calls"}
 func (s splitting) changesMeaning(c correction, part *callgraph.Endpoint) bool {
 	service := part.System.Name
 	hadEndpoints := yamledit.At(s.before, "systems", service, "endpoints") != nil
-	isMoved := slices.ContainsFunc(endpointKeys, func(key string) bool { return c.isBelow("systems", service, key) })
-	if isMoved && !hadEndpoints || c.isBelow("systems", service, "endpoints", part.Whole().Name) {
+	isMoved := slices.ContainsFunc(endpointKeys, func(key string) bool { return c.isAtOrBelow("systems", service, key) })
+	if isMoved && !hadEndpoints || c.isAtOrBelow("systems", service, "endpoints", part.Whole().Name) {
 		return true
 	}
 	i := slices.Index(c.path, "calls")
@@ -90,7 +90,7 @@ func (s splitting) changesMeaning(c correction, part *callgraph.Endpoint) bool {
 	calls, name := c.path[:i+1], c.path[i+1]
 	before, after := callsTo(service, yamledit.At(s.before, calls...)), callsTo(service, yamledit.At(s.after, calls...))
 	if slices.Contains(before, name) {
-		return !slices.Equal(before, after) || c.path[len(c.path)-1] == "do"
+		return !slices.Equal(before, after) || c.path[len(c.path)-1] == "do" // `do` names the endpoint that is called
 	}
 	return name == service // a new call
 }

@@ -40,9 +40,9 @@ func (m *model) connectIdleWorkers() {
 	}
 }
 
-// subscribe makes s a consumer of a broker that it was assumed to publish to, and reports whether it did. An
-// address alone does not show the direction. Calls from s that lead back to the broker are dropped to avoid a
-// cycle.
+// subscribe makes s a consumer of a broker that it was assumed to publish to, and reports whether it did. An address
+// alone does not show the direction. Calls from s that lead back to the broker are dropped to avoid a cycle. A call
+// that the user's corrections change is not reversed.
 func (m *model) subscribe(s *callgraph.System) bool {
 	brokers := filter(callees(s), func(to *callgraph.System) bool {
 		return to.Topic && m.inNoTrace[to] && getsRequests(to) && !m.corrections.changesPath("systems", s.Name, "calls", to.Name)
@@ -71,6 +71,7 @@ func (m *model) addJobQueue(worker *callgraph.System) bool {
 	stores := filter(callees(worker), func(s *callgraph.System) bool { return s.Kind != callgraph.Service && getsRequests(s) })
 	slices.SortStableFunc(stores, func(a, b *callgraph.System) int { return spans.CompareBool(a.Kind != "redis", b.Kind != "redis") })
 	for _, store := range stores {
+		// The candidates are in depth-first order from the entry points.
 		producers := filter(m.entriesFirst(), func(s *callgraph.System) bool {
 			mayProduce := m.inNoTrace[s] && getsRequests(s) && m.role(s) == workload.Server && s.Kind == callgraph.Service
 			return mayProduce && slices.Contains(callees(s), store) && !leadsTo(worker, s, map[*callgraph.System]bool{})

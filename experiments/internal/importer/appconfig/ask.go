@@ -24,10 +24,10 @@ func Ask(files []File, workloads []workload.Workload, environment string) {
 		return
 	}
 	known, services, asked := hostsOf(workloads), servicesOf(workloads), questions{}
-	isAside := func(dir string) bool { return isUnrelatedDir(dir, environment) && namedAfter(dir, services) == nil }
+	isIgnored := func(dir string) bool { return isUnrelatedDir(dir, environment) && namedAfter(dir, services) == nil }
 	byDir := map[string][]File{}
 	for _, f := range files {
-		if !slices.ContainsFunc(f.Dirs, isAside) && services != nil {
+		if !slices.ContainsFunc(f.Dirs, isIgnored) && services != nil {
 			byDir[path.Dir(f.Path)] = append(byDir[path.Dir(f.Path)], f)
 		}
 	}
@@ -38,7 +38,7 @@ func Ask(files []File, workloads []workload.Workload, environment string) {
 			all = append(all, f.sections()...)
 		}
 		for _, s := range effectiveSections(all, deployedValues(owners...), environment) {
-			callees, lacking := known.follow(s.settings)
+			callees, lacking := known.follow(s.settings) // lacking: stores at hosts that the deployment never mentions
 			for _, store := range lacking {
 				if !s.isDevelopersCopy(store, workloads) {
 					asked.add(owners[0], s.file, store)

@@ -57,6 +57,7 @@ func (f File) sections() (all []section) {
 	}
 	for _, settings := range f.documents() {
 		values := valuesOf(settings)
+		// The keys are spring.config.activate.on-profile and spring.profiles, normalized.
 		profiles := cmp.Or(fileName.ReplaceAllString(name, "$1$2$3"), values["springconfigactivateonprofile"], values["springprofiles"])
 		all = append(all, section{f.Path, profiles, settings})
 	}

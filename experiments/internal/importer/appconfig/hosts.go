@@ -41,7 +41,8 @@ func hostsOf(workloads []workload.Workload) hosts {
 	return known
 }
 
-// lookUp finds a host as SERVICE.NAMESPACE, then as a service without a namespace, and then literally.
+// lookUp finds a host as SERVICE.NAMESPACE, then as a service without a namespace, and then literally. A leading pod
+// name, as in db-0.db, is dropped.
 func (h hosts) lookUp(host string) (found []*workload.Workload, isKnown bool) {
 	service, namespace := workload.SplitHost(workload.WithoutPod(host))
 	if service == "" {
@@ -72,7 +73,7 @@ func (h hosts) follow(settings []workload.Setting) (callees []*workload.Workload
 			isHost[m[1]] = !slices.Contains(noHosts, m[1])
 		}
 	}
-	var probe workload.Workload
+	var probe workload.Workload // a throwaway caller, in which Follow collects the stores
 	probe.Follow(settings, func(a workload.Address) ([]*workload.Workload, string) {
 		found, isKnown := h.lookUp(a.Host)
 		if len(found) == 1 && a.IsOfBackend() {

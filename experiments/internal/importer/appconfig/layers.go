@@ -46,7 +46,7 @@ func deployedValues(owners ...*workload.Workload) values {
 			for _, m := range option.FindAllStringSubmatch(s.Value, -1) {
 				all = append(all, workload.Setting{Name: m[1], Value: m[2]})
 			}
-			if Is("config/" + s.Name) {
+			if Is("config/" + s.Name) { // a mounted configuration file; Is accepts those of Rails only in config/
 				for _, mounted := range (File{Path: s.Name, Text: s.Value}).sections() {
 					all = append(all, mounted.settings...)
 				}
@@ -82,7 +82,7 @@ func activeProfiles(all []section, given values, environment string) (active []s
 		}
 	}
 	named := slices.DeleteFunc(append(given.profiles(), environment), func(name string) bool { return name == "" })
-	if given.profiles() == nil { // the image may choose one
+	if given.profiles() == nil { // the container image may activate a profile for Kubernetes
 		active = append(active, "k8s", "kubernetes")
 	}
 	if !slices.ContainsFunc(named, hasStage) {
@@ -125,6 +125,7 @@ func position(profile string, active []string) int {
 }
 
 // effectiveSections returns the sections that apply, with their variables expanded and without what is overridden.
+// given holds the deployment's values, which override every file.
 func effectiveSections(all []section, given values, environment string) []section {
 	active := activeProfiles(all, given, environment)
 	all = slices.DeleteFunc(all, func(s section) bool { return s.precedence(active) == inactive })

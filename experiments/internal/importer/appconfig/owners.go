@@ -25,7 +25,8 @@ func isUnrelatedDir(dir, environment string) bool {
 	return isOtherStage || asideName.MatchString(dir)
 }
 
-// servicesOf returns the workloads that may read application configuration, the likeliest first.
+// servicesOf returns the workloads that may read application configuration, the likeliest first: servers of the
+// team's own code whose deployment selects a profile (as RAILS_ENV does), its other servers, and the rest.
 func servicesOf(workloads []workload.Workload) []*workload.Workload {
 	var withProfile, servers, others []*workload.Workload
 	for i := range workloads {

@@ -24,6 +24,7 @@ func (g Groups) Of(w workload.Workload) string { return cmp.Or(g[w.Name], Namesp
 func GroupsOf(workloads []workload.Workload) Groups {
 	twins := map[[2]string][]affix{}
 	for _, w := range workloads {
+		// Auxiliary programs, such as admin consoles, are those that no user request depends on.
 		if stageOfNamespace(w.Namespace) <= Unmarked && !w.Role.IsAuxiliary() {
 			id := [2]string{Namespace(w.Namespace), StemOf(w)}
 			twins[id] = append(twins[id], affixOf(w))
@@ -54,7 +55,8 @@ type affix struct {
 
 var sureSuffixes = []string{"stg", "preprod", "qa", "uat", "dev"}
 
-// affixOf finds the stage word in a workload's name. A suffix wins, unless the prefix is unambiguous.
+// affixOf finds the stage word in a workload's name. A suffix wins, unless the prefix always names an environment, as
+// "staging" and "prod" do.
 func affixOf(w workload.Workload) affix {
 	words := Words(strings.TrimSuffix(w.Name, "-"+w.Namespace))
 	if len(words) < 2 {

@@ -50,7 +50,7 @@ func namespacesOf(workloads []workload.Workload, groups Groups) []*namespace {
 		switch stem := StemOf(w); {
 		case w.Product != "":
 			all[name].stores[stem] = true
-		case !w.Role.IsAuxiliary():
+		case !w.Role.IsAuxiliary(): // user requests may depend on it, unlike on an admin console or a job
 			all[name].services[stem] = true
 			all[name].programs[stem+" "+Stem(registryAndTag.ReplaceAllString(w.Image, ""))] = true
 		}
@@ -103,8 +103,8 @@ const (
 )
 
 func (w Wish) fit(n *namespace) fit {
-	name := Canonical(w.Name)
-	isStage := Of(name) != Unmarked && Stem(name) == ""
+	name := Canonical(w.Name)                           // in lower case, with "prod" and "prd" as "production"
+	isStage := Of(name) != Unmarked && Stem(name) == "" // only a stage, such as "staging", unlike "shop-staging"
 	switch {
 	case Canonical(n.name) == name:
 		return byName

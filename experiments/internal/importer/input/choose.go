@@ -27,7 +27,10 @@ func (s *search) isAnyChosen() bool {
 // isBlocked reports whether the system's own manifests are invalid or unrendered. The search then stops, so that
 // an example is not imported in their place.
 func (s *search) isBlocked() bool {
-	blocks := func(f *discovery.File) bool { return f.Problem != nil && f.Matters() && dataEndings[extension(f.Path)] }
+	// An unreadable file Matters if it may define a part of the system.
+	blocks := func(f *discovery.File) bool {
+		return f.Problem != nil && f.Matters() && dataExtensions[extension(f.Path)]
+	}
 	return slices.ContainsFunc(s.dirs, func(r *root) bool { return slices.ContainsFunc(r.files, blocks) })
 }
 
@@ -42,7 +45,7 @@ func (s *search) chooseNamed() {
 	r := &s.named
 	r.Found = discovery.Named(r.files, s)
 	if i := slices.IndexFunc(r.Readable, isCompose); i >= 0 {
-		if s.isUnordered {
+		if s.isUnordered { // dropped into a browser, so Survey must find the order in which to merge them
 			if projects := discovery.Survey(".", s.Environment, r.Readable[i].Files, s).Readable; len(projects) > 0 {
 				r.Readable = append(r.Readable[:i], projects...)
 			}
@@ -79,9 +82,10 @@ func (s *search) withProfiles(all []*discovery.Description) []*discovery.Descrip
 	return projects[:1]
 }
 
-// preferApplication returns best, unless it is a Compose project that runs only stores and tools for developers
-// and one of the others runs the application.
+// preferApplication returns best, unless it is a Compose project that runs only stores and development tools, such as
+// a database console, and one of the others runs the application.
 func (s *search) preferApplication(best *discovery.Description, others []*discovery.Description) *discovery.Description {
+	// A description IsAskedFor if the user named its environment.
 	isFinal := !isCompose(best) || best.IsForProduction() || best.IsAskedFor
 	if isFinal || s.readingOf(best).startsApplication() {
 		return best
@@ -102,7 +106,7 @@ func (s *search) conclude() {
 	taken := s.join()
 	s.take(taken)
 	for _, name := range slices.Sorted(maps.Keys(s.unrecognized)) {
-		if !s.referred[name] {
+		if !s.referred[name] { // a file that another refers to, such as an env file, is no error
 			s.fail(s.unrecognized[name])
 		}
 	}
@@ -111,7 +115,7 @@ func (s *search) conclude() {
 	s.HasEnvironment = s.HasEnvironment || slices.ContainsFunc(s.roots(), s.isOfEnvironment)
 	if s.traces == nil {
 		for _, r := range s.dirs {
-			s.readConfigs(r)
+			s.readAppConfigs(r)
 		}
 	}
 	s.reportSkipped()
@@ -124,6 +128,7 @@ func (s *search) isOfEnvironment(r *root) bool {
 		return false
 	}
 	means := func(name string) bool { return environments.Means(s.Environment, name) }
+	// Places are the paths of its files and directories.
 	isGiven := means(path.Base(r.path)) || r == &s.named && slices.ContainsFunc(r.imported.Places, means)
 	isRequestedProduction := r.imported.IsForProduction() && means("production")
 	return r.imported.IsAskedFor || isGiven || isRequestedProduction
@@ -136,7 +141,7 @@ func (s *search) chooseAll() {
 		plain := slices.DeleteFunc(slices.Clone(r.files), func(f *discovery.File) bool { return f.Form != discovery.Manifests })
 		all := discovery.Plain(plain...)
 		if len(s.readingOf(all).workloads) > 0 {
-			r.chosen, r.Unlisted = all, nil
+			r.chosen, r.Unlisted = all, nil // the manifests that no kustomization lists are no longer skipped
 			s.gap(Gap{Name: "fragments", Text: "These files were read, although they may be only parts of a system: " + pathList(all.Places) + "."})
 		}
 	}
@@ -150,7 +155,7 @@ func (s *search) join() *discovery.Description {
 		d := r.chosen
 		hasManifests := len(r.Readable) > 0 && !isCompose(r.Readable[0])
 		if d == nil && hasManifests {
-			d = r.Readable[0] // Services and the like, for the workloads of another path
+			d = r.Readable[0] // Kubernetes Services and the like, for the workloads of another root
 		}
 		if d == nil || d.Form != all.Form {
 			continue
@@ -166,7 +171,8 @@ func (s *search) join() *discovery.Description {
 	return all
 }
 
-// take adds a description to the sources, which may hold what earlier searches found.
+// take adds a description to the sources, which may hold what earlier searches found. Its reading is cached for
+// Sources.Workloads, unless it is manifests that join earlier input.
 func (s *search) take(d *discovery.Description) {
 	s.cachedReading = nil
 	if isCompose(d) {
@@ -196,18 +202,18 @@ func (s *search) form() discovery.Form {
 // failure returns the reason why the import must fail, or nil. If there are only traces, one damaged file is
 // fatal.
 func (s *search) failure() error {
-	for _, err := range s.damaged {
-		if errors.Is(err, spans.ErrLimit) && s.traces != nil {
+	for _, err := range s.traceErrors {
+		if errors.Is(err, spans.ErrLimit) && s.traces != nil { // a size limit is exceeded
 			return err
 		}
 	}
 	if s.isAnyChosen() {
 		return nil
 	}
-	reasons := s.damaged[:min(len(s.damaged), 1)]
+	reasons := s.traceErrors[:min(len(s.traceErrors), 1)]
 	if s.traces == nil {
 		for _, g := range s.Gaps {
-			text := strings.TrimPrefix(g.Text, unreadableLead) // the whole system is unreadable, not just a part
+			text := strings.TrimPrefix(g.Text, unreadablePrefix) // the whole system is unreadable, not just a part
 			reasons = append(reasons, errors.New(strings.TrimSpace(text+"\n  "+g.Command)))
 		}
 	}

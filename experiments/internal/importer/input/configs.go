@@ -10,9 +10,9 @@ import (
 // This file collects files such as application.yml. A root is a directory that the user gave, or all individually
 // named files. The tier likely excludes tests, examples and vendored code.
 
-// readConfigs adds the application configuration files of a root. A .env file that the deployment refers to is
+// readAppConfigs adds the application configuration files of a root. A .env file that the deployment refers to is
 // skipped, because it has been read as part of the deployment.
-func (s *search) readConfigs(r *root) {
+func (s *search) readAppConfigs(r *root) {
 	for _, name := range r.configs {
 		isManifest := s.parsed[name] != nil && s.parsed[name].Problem == nil // such as an Application of Argo CD
 		isOfDeployment := path.Base(name) == ".env" && s.referred[name]

@@ -81,7 +81,7 @@ func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error
 	if err := refuse(name, start, binarySigns); err != nil {
 		return nil, err
 	}
-	text := bufio.NewReaderSize(charset.NewStream(raw, nil), headSize)
+	text := bufio.NewReaderSize(charset.NewStream(raw, nil), headSize) // converts to UTF-8
 	if first, _, err := text.ReadRune(); err == nil && first != '\uFEFF' {
 		_ = text.UnreadRune() // it cannot fail after a read
 	}

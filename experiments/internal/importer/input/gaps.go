@@ -16,7 +16,7 @@ import (
 // output, and its Renderers are the helm or kubectl commands that it needs. A root is a directory that the user gave,
 // or all individually named files.
 
-const unreadableLead = "A part of the system may be in a file that cannot be read: "
+const unreadablePrefix = "A part of the system may be in a file that cannot be read: "
 
 // reportGaps records everything that may belong to the system but was not read.
 func (s *search) reportGaps(taken *discovery.Description) {
@@ -38,8 +38,8 @@ func (s *search) reportGaps(taken *discovery.Description) {
 	if taken.Doubtful != nil {
 		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in files that were excluded as an alternative: " + pathList(taken.Doubtful) + "."})
 	}
-	if s.damaged != nil && s.traces != nil {
-		s.gap(Gap{Name: "traces", Text: "Some traces cannot be read: " + s.damaged[0].Error() + "."})
+	if s.traceErrors != nil && s.traces != nil {
+		s.gap(Gap{Name: "traces", Text: "Some traces cannot be read: " + s.traceErrors[0].Error() + "."})
 	}
 }
 
@@ -53,8 +53,8 @@ func (r *root) considered() []*discovery.Description {
 	return all
 }
 
-// reportProfiles records a gap if the application runs only under profiles, the user chose none, and some services
-// are inactive.
+// reportProfiles records a gap if the application runs only under Compose profiles, the user chose none, and some
+// services are inactive.
 func (s *search) reportProfiles(r *root, d *discovery.Description) {
 	read := s.readingOf(d)
 	hasInactive := read.err == nil && read.project.Inactive != nil
@@ -75,7 +75,7 @@ func (s *search) reportChart(r *root) {
 	text := "A part of the system may be in a Helm chart, which must be rendered first: " + pathList(chart.Places) + "."
 	switch {
 	case r.chosen == nil || isCompose(r.chosen):
-	case chart.AddsTo(r.chosen, s):
+	case chart.AddsTo(r.chosen, s): // it complements the manifests, and is not another way to deploy them
 		all.Add(r.chosen)
 	default:
 		text += " If the chart is deployed together with the manifests, add their paths to the command."
@@ -90,6 +90,7 @@ func (s *search) reportChanges(r *root, d *discovery.Description) {
 	var dirs []string
 	matters := false
 	for _, renderer := range d.Renderers {
+		// A renderer Matters if running it may change the scenario.
 		dirs, matters = append(dirs, renderer.Dir), matters || renderer.Matters
 	}
 	text := "The changes that a kustomization makes were not applied: " + pathList(dirs) + "."
@@ -103,7 +104,7 @@ func (s *search) reportChanges(r *root, d *discovery.Description) {
 // reportDamage records a gap for the unreadable files of d that may define workloads, and a note for the others.
 func (s *search) reportDamage(d *discovery.Description) {
 	var first error
-	var damaged, idle []string
+	var damaged, harmless []string
 	foundNothing := !s.isAnyChosen() && s.traces == nil
 	for _, f := range d.Files {
 		switch {
@@ -111,17 +112,17 @@ func (s *search) reportDamage(d *discovery.Description) {
 		case f.Matters() || foundNothing:
 			first, damaged = cmp.Or(first, f.Problem), append(damaged, f.Path)
 		default:
-			idle = append(idle, f.Path)
+			harmless = append(harmless, f.Path)
 		}
 	}
-	s.notePaths("skipped damaged or unrendered files that hold no workload", idle)
+	s.notePaths("skipped damaged or unrendered files that hold no workload", harmless)
 	if isCompose(d) {
 		first = s.readingOf(d).err
 	}
 	if first == nil {
 		return
 	}
-	text := unreadableLead + first.Error() + "."
+	text := unreadablePrefix + first.Error() + "."
 	if len(damaged) > 1 {
 		text += " These files cannot be read either: " + pathList(damaged[1:]) + "."
 	}
@@ -133,7 +134,7 @@ func (s *search) reportDamage(d *discovery.Description) {
 func (s *search) reportStores(r *root, taken *discovery.Description) {
 	firstProject := slices.IndexFunc(r.Readable, isCompose)
 	for i, d := range r.Readable {
-		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken)
+		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken) // they define a workload of the same name
 		isComparable := i == firstProject || isOtherEnvironment
 		if d == r.imported || !isComparable {
 			continue
@@ -155,10 +156,10 @@ func (s *search) isOptional(service string, other *discovery.Description) bool {
 
 // StoresOnlyIn returns a gap for the stores in other whose product the taken workloads neither run nor call.
 func StoresOnlyIn(other, taken []workload.Workload) (gap Gap, found bool) {
-	known := map[string]bool{"": true}
+	known := map[string]bool{"": true} // "" is the product of a service
 	for _, w := range taken {
 		known[w.Product] = true
-		for _, store := range w.Outside {
+		for _, store := range w.Outside { // stores that it calls but that no file defines
 			known[store.Product] = true
 		}
 	}

@@ -31,13 +31,13 @@ func setOf(names string) map[string]bool {
 }
 
 var (
-	yamlEndings = setOf(".yaml .yml")
-	// dataEndings are the extensions of files whose parse errors are reported. Other files, such as a README, may only
-	// quote manifests.
-	dataEndings     = setOf(".json .jsonl .ndjson .yaml .yml .gz")
-	templateEndings = setOf(".j2 .jinja .jinja2 .tpl .tmpl .template .gotmpl .tftpl .erb .in .envsubst")
-	backupEndings   = setOf(".bak .orig .old .example .sample .dist .disabled .yaml~ .yml~")
-	otherEndings    = setOf(`.go .c .h .cc .cpp .hpp .cs .java .kt .scala .rs .swift .m .py .rb .php .pl .lua .ex .exs .dart
+	yamlExtensions = setOf(".yaml .yml")
+	// dataExtensions are the extensions of files whose parse errors are reported. Other files, such as a README, may
+	// only quote manifests.
+	dataExtensions     = setOf(".json .jsonl .ndjson .yaml .yml .gz")
+	templateExtensions = setOf(".j2 .jinja .jinja2 .tpl .tmpl .template .gotmpl .tftpl .erb .in .envsubst")
+	backupExtensions   = setOf(".bak .orig .old .example .sample .dist .disabled .yaml~ .yml~")
+	otherExtensions    = setOf(`.go .c .h .cc .cpp .hpp .cs .java .kt .scala .rs .swift .m .py .rb .php .pl .lua .ex .exs .dart
 		.js .mjs .cjs .jsx .ts .tsx .vue .svelte .map .css .scss .less .html .xml .sh .ps1 .bat .sql .proto .tf .toml .csv
 		.md .mdx .rst .adoc .po .lock .sum .snap .patch .diff .ipynb
 		.png .jpg .jpeg .gif .svg .ico .webp .pdf .mp3 .mp4 .woff .woff2 .ttf .o .a .so .dll .exe .class .jar .pyc .wasm .zip .tgz`)
@@ -46,6 +46,8 @@ var (
 
 func extension(file string) string { return strings.ToLower(path.Ext(file)) }
 
+// tierOf ranks a path by its name. Below a directory such as services or k8s, "vendor" may be a service and not
+// vendored code.
 func tierOf(file string, isDir bool) tier {
 	if !isDir {
 		return tierOfFile(path.Base(file))
@@ -61,9 +63,9 @@ func tierOf(file string, isDir bool) tier {
 
 func tierOfFile(name string) tier {
 	switch last := extension(name); {
-	case otherEndings[last]:
+	case otherExtensions[last]:
 		return unlikely
-	case backupEndings[last] || backupEndings[extension(strings.TrimSuffix(name, last))]:
+	case backupExtensions[last] || backupExtensions[extension(strings.TrimSuffix(name, last))]:
 		return aside
 	}
 	return likely
@@ -77,7 +79,7 @@ func isHidden(name string) bool { return strings.HasPrefix(name, ".") && !hidden
 // suggestsSystem reports whether an entry's name suggests that it holds a part of the system.
 func suggestsSystem(file string) bool {
 	isInDeployment := discovery.IsForDeployment(path.Base(file)) || discovery.IsForDeployment(path.Base(path.Dir(file)))
-	return yamlEndings[extension(file)] || isInDeployment && extension(file) == ""
+	return yamlExtensions[extension(file)] || isInDeployment && extension(file) == ""
 }
 
 // namedMax is the number of paths or names that a sentence spells out. The rest are counted.

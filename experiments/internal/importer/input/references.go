@@ -15,7 +15,7 @@ const listedMax = 2000
 
 var errNoText = errors.New("it is not a regular file, or is too large")
 
-// text returns a referenced file in UTF-8, and marks it as referred to.
+// text returns a file that another refers to, such as an env file, in UTF-8, and marks it as referred to.
 func (s *search) text(name string) ([]byte, error) {
 	e, err := s.volume.find(name)
 	if errors.Is(err, errOutside) && path.Base(name) == ".env" {
@@ -64,7 +64,7 @@ func (s *search) List(dir string) (files []string) {
 		n += len(entries)
 		for _, e := range entries {
 			switch {
-			case e.isOutside || isHidden(path.Base(e.path)):
+			case e.isOutside || isHidden(path.Base(e.path)): // isOutside: a link that leaves the paths the user gave
 			case e.mode.IsRegular():
 				files = append(files, e.path)
 			case e.mode.IsDir() && e.link == "":

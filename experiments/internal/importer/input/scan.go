@@ -39,8 +39,9 @@ func (s *search) scan(r *root, t tier) {
 		s.note("followed links that lead outside the given paths, because nothing was found within them")
 	}
 	if len(r.files) > known {
-		r.Found = discovery.Survey(r.path, s.Environment, r.files, s)
-		if s.named.chosen != nil && isCompose(s.named.chosen) { // the directory only holds what the named files refer to
+		r.Found = discovery.Survey(r.path, s.Environment, r.files, s) // finds and ranks the descriptions
+		// Beside named Compose files, the directory only holds what they refer to.
+		if s.named.chosen != nil && isCompose(s.named.chosen) {
 			r.Found = discovery.Found{Readable: slices.DeleteFunc(r.Readable, isCompose)}
 		} else {
 			s.choose(r)
@@ -61,11 +62,11 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 				promising = s.visit(r, inner, t, promising)
 			}
 		}
-	case e.mode == fs.ModeIrregular && suggestsSystem(e.path):
+	case e.mode == fs.ModeIrregular && suggestsSystem(e.path): // such as a broken link named like a manifest
 		s.unopened = append(s.unopened, e.path)
 	case e.mode.IsRegular() && s.isPromising(e, t):
 		promising = append(promising, e)
-	case s.sniffer.files > thoroughMax && t < unlikely: // only its start may have been checked, so retry later
+	case s.sniffer.files > thoroughMax && t < unlikely: // after so many files, only its start may have been checked
 		r.waiting[unlikely] = append(r.waiting[unlikely], e)
 	default:
 		s.skipped = append(s.skipped, e.path)
@@ -114,15 +115,15 @@ func (s *search) enter(r *root, dir entry, t tier) []entry {
 func (s *search) isPromising(e entry, t tier) bool {
 	file, err := s.volume.open(e)
 	if err != nil {
-		return dataEndings[extension(e.path)] // so that the error is reported
+		return dataExtensions[extension(e.path)] // so that the error is reported
 	}
 	defer file.Close()
-	isRejectedEarly := t < unlikely && s.sniffer.looksForeign(e.path, file)
+	isRejectedEarly := t < unlikely && s.sniffer.looksUnrelated(e.path, file)
 	if isRejectedEarly || !s.sniffer.isPromising(e.path, file) {
 		return false
 	}
 	e.size, _ = file.Seek(0, io.SeekEnd)
-	s.meter.expect(e)
+	s.progress.expect(e)
 	return true
 }
 
@@ -130,7 +131,8 @@ func (s *search) isPromising(e entry, t tier) bool {
 func (s *search) readFound(r *root, e entry, t tier) {
 	f, err := s.readEntry(e)
 	isDamaged := err != nil || f != nil && f.Problem != nil
-	mayOnlyQuote := !dataEndings[extension(e.path)] && (f == nil || !templateEndings[extension(e.path)])
+	// A file such as a README may only quote manifests, so its errors do not count.
+	mayOnlyQuote := !dataExtensions[extension(e.path)] && (f == nil || !templateExtensions[extension(e.path)])
 	isOutsideCompose := f != nil && f.Form == discovery.Compose && t == outside
 	switch {
 	case isUnsupportedFile(err), isDamaged && mayOnlyQuote, isOutsideCompose:
@@ -138,14 +140,14 @@ func (s *search) readFound(r *root, e entry, t tier) {
 	case f != nil:
 		r.files = append(r.files, f)
 	case err != nil:
-		s.damaged = append(s.damaged, err)
+		s.traceErrors = append(s.traceErrors, err)
 	default:
 		s.seen[e.real], s.traces = true, append(s.traces, e.path)
 	}
 }
 
-// readEntry is read with a cache. An unreadable YAML file is returned with its Problem set, so that it is reported
-// only if its description is considered.
+// readEntry parses a file with Sources.read, and caches the result. f is nil for traces. An unreadable YAML file is
+// returned with its Problem set, so that it is reported only if its description is considered.
 func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 	if f := s.parsed[e.path]; f != nil {
 		return f, nil
@@ -154,11 +156,11 @@ func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 		err = pathError(e.path, failure)
 	} else {
 		defer file.Close()
-		f, err = s.read(e.path, countingReader{file, s.meter.count})
+		f, err = s.read(e.path, countingReader{file, s.progress.count})
 	}
 	_, hasTraces := errors.AsType[damagedTraces](err)
 	isUnreadable := err != nil && !isUnsupportedFile(err) && !hasTraces
-	if isUnreadable && yamlEndings[extension(strings.TrimSuffix(e.path, ".gz"))] {
+	if isUnreadable && yamlExtensions[extension(strings.TrimSuffix(e.path, ".gz"))] {
 		f, err = &discovery.File{Path: e.path, Form: discovery.FormByName(e.path), Problem: err}, nil
 	}
 	s.parsed[e.path] = f

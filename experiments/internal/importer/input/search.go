@@ -19,9 +19,9 @@ const stdinName = "standard input"
 // search is the state of one call to Read, ReadPaths or ReadFiles.
 type search struct {
 	*Sources
-	volume  volume
-	sniffer sniffer
-	meter   meter
+	volume   volume
+	sniffer  sniffer
+	progress meter
 
 	named       root // the files that the user listed individually
 	dirs        []*root
@@ -34,7 +34,7 @@ type search struct {
 	readings     map[*discovery.Description]*reading
 	traces       []string // the paths of the trace files that were read
 	skipped      []string // files of no known form
-	damaged      []error  // of traces
+	traceErrors  []error  // of files in directories that may hold traces but cannot be read
 	unopened     []string // directories and links that cannot be read
 	err          error    // ends the search
 }
@@ -70,7 +70,7 @@ func (s *search) add(given entry) {
 		return
 	}
 	defer file.Close()
-	s.addNamed(given.path, countingReader{file, s.meter.count})
+	s.addNamed(given.path, countingReader{file, s.progress.count})
 }
 
 // addNamed reads a file that the user listed. An unrecognized file is not yet an error, because another file may
@@ -84,13 +84,13 @@ func (s *search) addNamed(name string, r io.Reader) {
 		s.unrecognized[name] = err
 	case err != nil:
 		s.fail(err)
-	case f == nil:
+	case f == nil: // it held traces, which s.read has stored
 		s.traces = append(s.traces, name)
 	default:
 		s.fail(f.Problem)
 		s.parsed[name], s.named.files = f, append(s.named.files, f)
 		if f.Form == discovery.Compose && name != stdinName {
-			s.volume.allow(path.Join(path.Dir(name), ".env"))
+			s.volume.allow(path.Join(path.Dir(name), ".env")) // makes it readable, although the user did not list it
 		}
 	}
 }

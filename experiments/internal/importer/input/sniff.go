@@ -43,19 +43,20 @@ func (m marks) suffice() bool {
 type sniffer struct {
 	head, unpacked [headSize]byte // buffers, reused for every file
 	gzip           gzip.Reader
-	files          int // the number of files seen by looksForeign
+	files          int // the number of files seen by looksUnrelated
 }
 
-// looksForeign reports whether a file can be skipped judging by its first bytes, which is done only after
-// thoroughMax files. If it returns false, r is at the start of the file.
-func (s *sniffer) looksForeign(name string, r io.ReadSeeker) bool {
+// looksUnrelated reports whether a file can be skipped judging by its first bytes, which is done only after thoroughMax
+// files. If it returns false, r is at the start of the file. A file named like a Compose file, chart or kustomization
+// is never skipped: FormByName returns Manifests for all other names.
+func (s *sniffer) looksUnrelated(name string, r io.ReadSeeker) bool {
 	s.files++
 	if s.files <= thoroughMax || discovery.FormByName(name) != discovery.Manifests {
 		return false
 	}
 	n, _ := r.Read(s.head[:glanceSize])
 	head := s.head[:n]
-	hasLongHeader := n == glanceSize && yamlEndings[extension(name)] && isMostlyComments(head)
+	hasLongHeader := n == glanceSize && yamlExtensions[extension(name)] && isMostlyComments(head)
 	hidesKeys := bytes.HasPrefix(head, []byte(gzipMagic)) || hasLongHeader
 	if !hidesKeys && marksOf(head) == 0 {
 		return true
@@ -79,7 +80,7 @@ func (s *sniffer) isPromising(name string, r io.Reader) bool {
 	case bytes.HasPrefix(head, []byte(gzipMagic)):
 		return s.isPromisingPacked(io.MultiReader(bytes.NewReader(head), r))
 	}
-	if n == headSize && yamlEndings[extension(name)] { // objects may follow long comments or data
+	if n == headSize && yamlExtensions[extension(name)] { // objects may follow long comments or data
 		rest, _ := io.ReadAll(io.LimitReader(r, manifests.BytesMax))
 		head = append(head, rest...)
 	}

@@ -73,13 +73,13 @@ func (s *Sources) ReadPaths(paths []string, stdin io.Reader, progress func(done,
 		return err
 	}
 	search := newSearch(s, d)
-	search.meter.tell = progress
+	search.progress.tell = progress
 	for _, given := range d.given {
-		search.meter.expect(given)
+		search.progress.expect(given)
 	}
 	for _, given := range d.given {
 		if given.path == "-" {
-			search.addNamed(stdinName, countingReader{stdin, search.meter.count})
+			search.addNamed(stdinName, countingReader{stdin, search.progress.count})
 		} else {
 			search.add(given)
 		}

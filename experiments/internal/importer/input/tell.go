@@ -55,7 +55,7 @@ func (s *search) command(r *root, d *discovery.Description) string {
 // needsDirectory reports whether a Compose project refers to files other than its .env. The command must then
 // include the directory, or those files would be outside the given paths.
 func (s *search) needsDirectory(d *discovery.Description) bool {
-	referred := s.referred
+	referred := s.referred // loadProject records there each file that it opens
 	s.referred = map[string]bool{}
 	defer func() { s.referred = referred }()
 	_, err := s.loadProject(d)
@@ -69,7 +69,7 @@ func (s *search) needsDirectory(d *discovery.Description) bool {
 // tracePaths returns the command arguments for the trace files. If there are many, a directory without manifests
 // or Compose files replaces the files in it.
 func (s *search) tracePaths() (paths []string) {
-	mixed := map[string]bool{".": true}
+	mixed := map[string]bool{".": true} // the directories with manifests or Compose files below them
 	for name, f := range s.parsed {
 		for dir := path.Dir(name); f != nil && !mixed[dir]; dir = path.Dir(dir) {
 			mixed[dir] = true
@@ -98,7 +98,7 @@ func (s *search) reportChoices(taken *discovery.Description) {
 			if len(others) < choicesMax {
 				others = append(others, Choice{"Not read: " + title(d) + ".", s.command(r, d)})
 			} else {
-				more = append(more, d.Places[len(d.Places)-1])
+				more = append(more, d.Places[len(d.Places)-1]) // the last of its paths stands for it
 			}
 		}
 	}
@@ -122,7 +122,7 @@ func (r *root) alternatives() []*discovery.Description {
 	if i := slices.IndexFunc(all, hasOtherForm); i > 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	}
-	if len(r.Charts) > 1 { // the first is a gap
+	if len(r.Charts) > 1 { // reportChart reports the first as a gap
 		all = append(all, r.Charts[1:]...)
 	}
 	return all
@@ -154,7 +154,7 @@ func (s *search) reportSkipped() {
 	s.notePaths("skipped links that lead outside the given paths", links)
 	s.notePaths("skipped manifests that no kustomization lists", unlisted)
 	s.notePaths("skipped paths that cannot be opened", s.unopened)
-	for _, err := range s.damaged[:min(len(s.damaged), problemsMax)] {
+	for _, err := range s.traceErrors[:min(len(s.traceErrors), problemsMax)] {
 		s.note("skipped a damaged file: " + err.Error())
 	}
 	unread := slices.DeleteFunc(slices.Concat(links, s.unopened), func(name string) bool { return !suggestsSystem(name) })
@@ -182,8 +182,8 @@ func (s *search) notePaths(text string, paths []string) {
 	slices.Sort(paths)
 	for _, name := range paths {
 		switch {
-		case s.referred[name]:
-		case yamlEndings[extension(name)]:
+		case s.referred[name]: // it was read after all, because another file refers to it
+		case yamlExtensions[extension(name)]:
 			first = append(first, name)
 		default:
 			rest = append(rest, name)
