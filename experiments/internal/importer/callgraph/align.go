@@ -64,15 +64,15 @@ func assignSubset(runs []run, sites []*callSite, mask uint) (filled []run, exact
 				return nil, false
 			}
 			part := r
-			part.split = split
+			part.hasEstimatedTimes = split
 			part.site, mask = sites[bits.TrailingZeros(mask)], mask&(mask-1)
-			if split && part.site.usual < r.count {
-				part.count = part.site.usual
-				part.end, part.busy = r.start+(r.end-r.start)/r.count*part.count, r.busy/r.count*part.count
+			if split && part.site.usualCount < r.count {
+				part.count = part.site.usualCount
+				part.end, part.summedDurations = r.start+(r.end-r.start)/r.count*part.count, r.summedDurations/r.count*part.count
 			}
-			exact = exact && part.count == part.site.usual
+			exact = exact && part.count == part.site.usualCount
 			filled = append(filled, part)
-			r.start, r.count, r.busy = part.end, r.count-part.count, r.busy-part.busy
+			r.start, r.count, r.summedDurations = part.end, r.count-part.count, r.summedDurations-part.summedDurations
 		}
 		if r.to != sites[0].to {
 			filled = append(filled, r)
@@ -92,6 +92,7 @@ const inversionPenalty = 2
 // orderScore returns 0 if the runs that call the endpoint to are in their usual order relative to the other runs,
 // and subtracts a penalty for each inverted pair.
 func (s *sequence) orderScore(runs []run, to *Endpoint) (score int) {
+	// s.pairs[{b, a}] is sequential if, in nearly all visits with both, b ends before a starts.
 	for i, a := range runs {
 		for _, b := range runs[i+1:] {
 			if p := s.pairs[[2]*callSite{b.site, a.site}]; (a.to == to) != (b.to == to) && p.isSequential() {

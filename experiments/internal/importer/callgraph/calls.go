@@ -20,10 +20,10 @@ const (
 
 // callSite is a place in the traced program that calls an endpoint, with statistics over the runs assigned to it.
 type callSite struct {
-	use
+	use                 // the callee, and the visits that reached this site
 	nth         int     // its index among the sites that call the same endpoint
 	counts      []int64 // the number of calls in each visit that reached it
-	usual       int64   // the number of calls in the first visit that reached all sites of the same callee
+	usualCount  int64   // the number of calls in the first visit that reached all sites of the same callee
 	repeated    int     // how many runs had several calls
 	concurrency float64 // the mean number of calls in flight, summed over the repeated runs
 	limited     int     // how many repeated runs started a call after another had ended, as a worker pool does
@@ -52,8 +52,10 @@ type sequence struct {
 	votes    map[siteSet]int // how often align found each subset to be the unique best
 }
 
-// findCalls sets e.Calls and e.Choices. It uses the successful visits, because a failed visit may have stopped
-// before making all its calls. A failed visit is used only if it calls an endpoint that no successful visit calls.
+// findCalls sets e.Calls and e.Choices. It uses the successful visits, because a failed visit may have stopped before
+// making all its calls. A failed visit is used only if it calls an endpoint that no successful visit calls. The parts
+// of a split endpoint count as one (Whole). needs tells, for each system, what share of an endpoint's requests depend
+// on it.
 func (e *Endpoint) findCalls(needs []need) {
 	s := &sequence{policyOf: e.policyOf, sites: map[*Endpoint][]*callSite{}, pairs: map[[2]*callSite]pair{}, votes: map[siteSet]int{}}
 	known := map[*Endpoint]bool{}
@@ -109,7 +111,7 @@ func (s *sequence) assign() {
 			if r := &runs[j]; counts[r.to] == most[r.to] {
 				r.site = s.sites[r.to][next[r.to]]
 				next[r.to]++
-				r.site.usual = cmp.Or(r.site.usual, r.count)
+				r.site.usualCount = cmp.Or(r.site.usualCount, r.count)
 			}
 		}
 	}
@@ -129,11 +131,11 @@ func (s *sequence) assign() {
 			r.site.visits = append(r.site.visits, i)
 			r.site.counts = append(r.site.counts, r.count)
 			r.site.position += float64(j)
-			showsConcurrency := r.count > 1 && r.end > r.start && !r.split
+			showsConcurrency := r.count > 1 && r.end > r.start && !r.hasEstimatedTimes
 			if showsConcurrency {
 				r.site.repeated++
-				r.site.concurrency += float64(r.busy) / float64(r.end-r.start)
-				if r.last > r.firstEnd+clockResolution {
+				r.site.concurrency += float64(r.summedDurations) / float64(r.end-r.start)
+				if r.lastStart > r.firstEnd+clockResolution {
 					r.site.limited++
 				}
 			}
@@ -329,7 +331,7 @@ func extraCalls(c Call, counts []int64, visits int, parallel bool) (all []Call) 
 	}
 	least, most := c.Times, counts[len(counts)-1]-c.Times
 	c.Together = parallel
-	if squares < steadyMomentRatio*sum*sum/some || len(counts) < shapeSamplesMin {
+	if squares < steadyMomentRatio*sum*sum/some || len(counts) < samplesToFitShape {
 		c.Times = int64(math.Ceil(sum / some))
 		c.Chance = sum / float64(c.Times) / float64(visits)
 		return []Call{c.withParallel(parallel)}

@@ -35,7 +35,7 @@ func (e *Endpoint) findChoices(order []*callSite, visits int, needs []need) {
 		g.joinCorrelated()
 		for _, n := range needs {
 			g.joinNeeding(func(to *Endpoint) float64 {
-				if !e.requires(to) {
+				if !e.requires(to) { // the call is optional, or has a fallback
 					return 0
 				}
 				return n.modelledShare(to)
@@ -94,8 +94,9 @@ func areCorrelated(a, b, both, all int) bool {
 }
 
 // joinNeeding merges the groups of all call sites that lead to one dependency, if drawing the groups independently
-// would misstate the share of visits that need it. chance gives the probability that a call to an endpoint needs
-// the dependency. If every traced visit needs it, no significance test is applied.
+// would misstate the share of visits that need it. chance gives the probability that a call to an endpoint needs the
+// dependency. If every traced visit needs it, no significance test is applied. If most do (criticalShareMin), weaker
+// evidence is enough.
 func (g *grouping) joinNeeding(chance func(*Endpoint) float64) {
 	var leading []int
 	for i, a := range g.sites {

@@ -27,14 +27,14 @@ type routeKey struct {
 type route struct {
 	routeKey
 	visits, fragments int       // the number of traced visits, and how many of them dropFragments removed
-	called            bool      // it is the inferred target of a call that has no server span
+	isInferredTarget  bool      // it is the inferred target of a call that has no server span
 	endpoint          *Endpoint // nil until makeEndpoints has run
 }
 
 // compareRoutes puts the busiest first, and leaves no tie.
 func compareRoutes(a, b *route) int {
 	return cmp.Or(cmp.Compare(b.visits, a.visits), cmp.Compare(a.text, b.text), cmp.Compare(a.method, b.method), cmp.Compare(a.reentrant, b.reentrant),
-		spans.CompareBool(a.path, b.path), spans.CompareBool(a.message, b.message), cmp.Compare(a.system.Name, b.system.Name), cmp.Compare(a.system.Kind, b.system.Kind))
+		spans.CompareBool(a.isPath, b.isPath), spans.CompareBool(a.isTopic, b.isTopic), cmp.Compare(a.system.Name, b.system.Name), cmp.Compare(a.system.Kind, b.system.Kind))
 }
 
 // callersSearched bounds the search for a re-entrant request, so that deep traces do not take quadratic time.
@@ -75,7 +75,7 @@ func (in *inference) makeEndpoints() {
 			s.Aliases = words.Once(s.Aliases, s.Name)
 			slices.Sort(s.Aliases)
 			short, _, _ := strings.Cut(s.Name, ".")
-			isHostName := s.Kind != Service && !s.Topic || s.isClusterHost
+			isHostName := s.Kind != Service && !s.Topic || s.isKubernetesHost // a store is named after its host
 			if isHostName && shorts[short] == 1 {
 				s.Name, s.Aliases = short, words.Once(s.Aliases, short)
 			}
@@ -91,7 +91,7 @@ func (in *inference) makeEndpoints() {
 	for _, s := range in.Systems {
 		for _, e := range s.Endpoints {
 			if slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.isIncomplete }) {
-				e.dropPartialVisits()
+				e.dropIncompleteVisits()
 			}
 		}
 	}
@@ -117,12 +117,14 @@ func (in *inference) dropFragments() {
 		}
 		return v.fragment
 	})
-	maps.DeleteFunc(in.routes, func(_ routeKey, r *route) bool { return r.fragments > 0 && r.fragments == r.visits && !r.called })
+	maps.DeleteFunc(in.routes, func(_ routeKey, r *route) bool {
+		return r.fragments > 0 && r.fragments == r.visits && !r.isInferredTarget
+	})
 }
 
-// dropPartialVisits removes the visits with missing data, except those that call a system that no complete visit
+// dropIncompleteVisits removes the visits with missing data, except those that call a system that no complete visit
 // calls.
-func (e *Endpoint) dropPartialVisits() {
+func (e *Endpoint) dropIncompleteVisits() {
 	seen := map[*System]bool{}
 	for _, v := range e.visits {
 		for _, c := range v.calls {
@@ -149,6 +151,7 @@ func (in *inference) groupRoutes(s *System, routes []*route) {
 	if len(visits) > EndpointsMax {
 		in.joinRarest(s, routes, keys)
 	}
+	// These names are reserved, so that an endpoint is not confused with all reads or all writes.
 	names, made := Names{"reads": true, "writes": true, "read": true, "write": true}, map[routeKey]*Endpoint{}
 	for _, r := range routes {
 		key := keys[r]
@@ -177,7 +180,7 @@ func (in *inference) joinRarest(s *System, routes []*route, keys map[*route]rout
 		key := keys[r]
 		if _, known := joined[key]; known || kept[key] {
 			continue
-		} else if len(kept) < EndpointsMax || r.message {
+		} else if len(kept) < EndpointsMax || r.isTopic {
 			kept[key] = true
 			continue
 		}
@@ -206,14 +209,14 @@ func (k routeKey) isWrite(first *route) bool {
 	if k.system.Kind != Service {
 		return isWriteOperation(first.text)
 	}
-	rpc := !k.path || strings.Contains(strings.Split(k.text, "/")[0], ".")
+	rpc := !k.isPath || strings.Contains(strings.Split(k.text, "/")[0], ".")
 	return !rpc && slices.Contains([]string{"POST", "PUT", "PATCH", "DELETE"}, k.method)
 }
 
 // preferredNames returns the names that the endpoint of a route may have, the best first.
 func (k routeKey) preferredNames() []string {
 	name, method := k.name(), strings.ToLower(k.method)
-	if name == "" && k.path {
+	if name == "" && k.isPath {
 		name = "root"
 	} else if name == "" || percentile.MatchString(name) {
 		name = strings.TrimSuffix(cmp.Or(method, "request")+"-"+name, "-")
@@ -221,7 +224,7 @@ func (k routeKey) preferredNames() []string {
 	switch {
 	case k.reentrant > 0:
 		return []string{routeKey{system: k.system, label: k.label}.preferredNames()[0] + "-again"}
-	case k.message:
+	case k.isTopic:
 		return []string{"on-" + name}
 	case method != "" && method != "get":
 		return []string{name, method + "-" + name}
@@ -242,7 +245,7 @@ func variableParts(routes []*route) func(label) string {
 	variable := map[string]bool{} // by prefix
 	parts := func(l label) []string {
 		all := strings.Split(l.text, "/")
-		for i := 1; l.path && i < min(len(all), depthMax); i++ {
+		for i := 1; l.isPath && i < min(len(all), depthMax); i++ {
 			if variable[strings.Join(all[:i], "/")] {
 				all[i] = "{id}"
 			}
@@ -252,7 +255,7 @@ func variableParts(routes []*route) func(label) string {
 	for depth := 1; depth < depthMax && len(routes) > values; depth++ {
 		visits, rareAfter := map[[2]string]int{}, map[string]int{}
 		for _, r := range routes {
-			if all := parts(r.label); r.path && len(all) > depth {
+			if all := parts(r.label); r.isPath && len(all) > depth {
 				visits[[2]string{strings.Join(all[:depth], "/"), all[depth]}] += r.visits
 			}
 		}

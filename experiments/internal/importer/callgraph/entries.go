@@ -36,7 +36,7 @@ func (in *inference) findEntries() {
 		if arrived[to] == nil {
 			order = append(order, to)
 		}
-		if arrived[to] = append(arrived[to], a); a.end != 0 {
+		if arrived[to] = append(arrived[to], a); a.end != 0 { // 0 means that the span has no timestamps
 			starts[nil], starts[to.System] = append(starts[nil], a.start), append(starts[to.System], a.start)
 		}
 	}
@@ -75,8 +75,8 @@ func (in *inference) noteLoadCaveats() {
 		in.note("Requests for %s are treated as health checks or metrics scrapes, and are not counted as load.", words.Some(paths, pathsShown))
 	}
 	low, high := math.Inf(1), 0.0
-	for _, s := range in.shares {
-		low, high = min(low, float64(s.usual)), max(high, float64(s.usual))
+	for _, s := range in.samplingByType {
+		low, high = min(low, float64(s.medianProbability)), max(high, float64(s.medianProbability))
 	}
 	if high > unevenSamplingRatio*low {
 		in.note("Some requests are sampled more often than others. Request rates are corrected for this, but the call probabilities and times of downstream services are not.")
@@ -88,7 +88,7 @@ func (in *inference) noteLoadCaveats() {
 		for _, s := range in.Systems {
 			topic := e.To.System
 			mayBeSameTopic := topic.Topic && s.Topic && s.Kind == topic.Kind && s.Consumers == nil
-			if mayBeSameTopic {
+			if mayBeSameTopic { // --with merges a file of the user's corrections into the imported scenario
 				in.note("No producer of topic %q is traced, so it gets its own workload. If its messages come from %q, join the two with --with.", topic.Name, s.Name)
 				break
 			}
@@ -148,7 +148,7 @@ func (in *inference) externalArrivals() (loads []arrival) {
 			// Each consumer gets every message, so only the messages of the busiest consumer are counted.
 			busiest := slices.MaxFunc(a.topic.Consumers, func(x, y *Endpoint) int { return cmp.Compare(fetched[a.topic][x], fetched[a.topic][y]) })
 			isCountedElsewhere := called[a.topic] > 0 || a.route.endpoint != busiest
-			isOnlyPoll := a.isIncomplete && fetched[a.topic][busiest] > 0
+			isOnlyPoll := a.isIncomplete && fetched[a.topic][busiest] > 0 // a receive span without processing is incomplete
 			if isCountedElsewhere || isOnlyPoll {
 				continue
 			}
@@ -225,7 +225,7 @@ func entryOf(to *Endpoint, arrivals []arrival, perSecond float64) *Entry {
 			latencies = append(latencies, time.Duration(a.duration()))
 		}
 	}
-	e.Unscaled = 2*scaled < len(arrivals)
+	e.Unscaled = 2*scaled < len(arrivals) // most arrivals could not be corrected for sampling
 	if slices.Sort(latencies); latencies != nil {
 		e.P50, e.P99, e.Slowest = quantile(latencies, 0.5), quantile(latencies, 0.99), quantile(latencies, 1)
 	}
@@ -277,8 +277,8 @@ func (in *inference) breakCycles() {
 	}
 }
 
-// leafOf adds and returns a copy of e that makes no calls. For a topic it returns nil, and the call must be
-// dropped, because a copy would still deliver to the same consumers.
+// leafOf adds and returns a copy of e that makes no calls, with the same processing times (Before, After). For a
+// topic it returns nil, and the call must be dropped, because a copy would still deliver to the same consumers.
 func (in *inference) leafOf(e *Endpoint) *Endpoint {
 	s := e.System
 	if s.Topic {

@@ -38,9 +38,9 @@ const (
 
 // Heuristics that trade accuracy for a simple distribution.
 const (
-	shapeSamplesMin   = 20   // fewer samples do not show the shape of a distribution
+	samplesToFitShape = 20   // fewer samples do not show the shape of a distribution
 	fitTolerance      = 0.05 // the accepted error beyond sampling noise, relative to the mean
-	sigmaMaxOfFew     = 1    // replaces sigmaMax below shapeSamplesMin
+	sigmaMaxOfFew     = 1    // replaces sigmaMax below samplesToFitShape
 	scaleParts        = 100  // an error below 1/100 of the end-to-end latency is always accepted
 	componentsMax     = 3    // in a mixture
 	mixtureErrorRatio = 0.7  // another component must reduce the error to less than this fraction
@@ -150,7 +150,7 @@ func fit(samples []float64, scale float64) Times {
 	}
 	mid, low, high := quantile(points, 0.5), quantile(points, 0.1), quantile(points, 0.9)
 	byQuantiles := min(sigmaMax, math.Log(high/low)/sigmasP10ToP90)
-	if len(points) < shapeSamplesMin {
+	if len(points) < samplesToFitShape {
 		byQuantiles = min(sigmaMaxOfFew, byQuantiles)
 		return single(lognormal, mean/math.Exp(byQuantiles*byQuantiles/2), byQuantiles)
 	}

@@ -65,10 +65,10 @@ type System struct {
 	Topic     bool
 	Consumers []*Endpoint // of a topic
 
-	id             identity
-	hasDefaultName bool     // its name is the default of a tracer
-	isClusterHost  bool     // its name is that of a host in a cluster
-	routes         []*route // caches the traced routes, the busiest first
+	id               identity
+	hasDefaultName   bool     // its name is the default of a tracer
+	isKubernetesHost bool     // its name is that of a host in a cluster
+	routes           []*route // caches the traced routes, the busiest first
 }
 
 // Endpoint is one operation of a system, such as an HTTP route, an RPC method or a database verb.
@@ -101,8 +101,8 @@ type Call struct {
 	Workers  int64     // if positive, this is the first of that many calls that model a worker pool
 	Policy
 
-	share float64 // the fraction of its duration attributed to one message of a batch; 0 means all
-	site  *callSite
+	sharePerMessage float64 // the fraction of its duration attributed to one message of a batch; 0 means all
+	site            *callSite
 }
 
 // Policy describes how an endpoint waits for its calls to another endpoint and handles their failures.
@@ -134,16 +134,16 @@ type inference struct {
 	systems            map[identity]*System
 	services           map[*spans.Process]*System
 	routes             map[routeKey]*route
-	sends              map[spans.Ref]*spans.Operation // the publish operations that span links refer to
-	shares             map[rootKey]*sampling          // the sampling probability of each request type
+	linkedSends        map[spans.Ref]*spans.Operation // the publish operations that span links refer to
+	samplingByType     map[rootKey]*sampling          // the sampling probability of each request type
 	namespaces         map[string]string              // by service name; severalNamespaces if there is more than one
 	healthCheckPaths   map[string]bool                // the paths of the health checks that were excluded
 	oversampledDropped int                            // how many oversampled traces requestsRepresented has dropped
-	servers            map[string]bool                // the services that have server spans
+	hasServerSpans     map[string]bool                // by service name
 
 	visits                []*visit
 	arrivals              []arrival
-	needs                 []need // one for each system
+	needs                 []need // for each system, the share of each endpoint's requests that depend on it
 	subscriptions         map[subscription]bool
 	latencyVariesByCallee bool // Link fits only the fastest calls, and longer round trips add to the callee's self time
 	unresolvedCalls       int  // how many client spans have no identifiable target
@@ -184,11 +184,11 @@ func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	in.makeEndpoints()
 	in.findEntries()
 	in.countClientOnlyFailures()
-	for _, e := range in.endpoints() {
+	for _, e := range in.serviceEndpoints() {
 		e.policy = e.policies()
 		e.countErrors()
 	}
-	in.fitLink()
+	in.fitLink() // the network latency
 	in.splitEndpoints(endpointsMax)
 	for _, s := range in.Systems {
 		in.needs = append(in.needs, newNeed(s))
@@ -197,7 +197,7 @@ func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 		in.describe(s)
 	}
 	in.breakCycles()
-	in.Spread()
+	in.Spread() // propagates request rates from the entry points
 	return &in.Graph, nil
 }
 
@@ -220,8 +220,8 @@ func (in *inference) describe(s *System) {
 	in.fitTimes(s)
 }
 
-// endpoints returns the endpoints of all services.
-func (in *inference) endpoints() (all []*Endpoint) {
+// serviceEndpoints returns the endpoints of all services.
+func (in *inference) serviceEndpoints() (all []*Endpoint) {
 	for _, s := range in.Systems {
 		if s.Kind == Service {
 			all = append(all, s.Endpoints...)

@@ -15,9 +15,9 @@ import (
 // label is the operation that a span names, such as GET /cart.
 type label struct {
 	method, text string
-	path         bool   // text is a path or a route of HTTP
+	isPath       bool   // text is a path or a route of HTTP
 	set          string // tells apart the routes that joinRarest makes
-	message      bool   // text is a topic
+	isTopic      bool   // text is a topic
 }
 
 // labelOf returns the most informative label of n and of the server spans nested in it within the same service. A
@@ -53,11 +53,11 @@ func labelOfOperation(o *spans.Operation) (label, int) {
 	case strings.Contains(o.Name, "grpc.health."):
 		return label{text: "grpc.health.v1.Health/Check"}, rankDeclaredRoute
 	case o.Route != "" && !strings.Contains(o.Route, "*"):
-		return label{method: o.Method, text: strings.TrimPrefix(o.Route, "/"), path: strings.HasPrefix(o.Route, "/")}, rankDeclaredRoute
+		return label{method: o.Method, text: strings.TrimPrefix(o.Route, "/"), isPath: strings.HasPrefix(o.Route, "/")}, rankDeclaredRoute
 	case named != "" && !strings.Contains(named, "*"):
-		return label{method: cmp.Or(o.Method, strings.ToUpper(strings.TrimPrefix(method, "HTTP "))), text: named, path: true}, rankNamedRoute
+		return label{method: cmp.Or(o.Method, strings.ToUpper(strings.TrimPrefix(method, "HTTP "))), text: named, isPath: true}, rankNamedRoute
 	case o.Path != "":
-		return label{method: o.Method, text: strings.TrimPrefix(o.Path, "/"), path: true}, rankURLPath
+		return label{method: o.Method, text: strings.TrimPrefix(o.Path, "/"), isPath: true}, rankURLPath
 	}
 	return label{method: o.Method, text: o.Name}, rankSpanName
 }
@@ -87,7 +87,7 @@ func (v *visit) isHealthCheck() bool {
 	changes := slices.ContainsFunc(v.calls, func(c call) bool {
 		return c.to != nil && c.to.system.Kind != Service && (c.to.system.Topic || isWriteOperation(c.to.text))
 	})
-	isPathOrRPC := l.path || strings.Contains(l.text, ".")
+	isPathOrRPC := l.isPath || strings.Contains(l.text, ".")
 	mayBeProbe := reads && !changes && isPathOrRPC
 	return mayBeProbe && (probe.MatchString(l.text) || v.calls == nil && likeProbe.MatchString(l.text))
 }
@@ -99,22 +99,22 @@ const nameWordsMax = 4
 // anything that looks like a credential or the body of a statement. The result may be empty.
 func (l label) name() string {
 	text := l.text
-	if l.message {
+	if l.isTopic {
 		_, text, _ = strings.Cut(text, "-") // after the broker
 	}
 	parts := slices.DeleteFunc(strings.Split(strings.ReplaceAll(text, "::", "/"), "/"), uninformativeSegment.MatchString)
-	if i := slices.IndexFunc(parts, credential.MatchString); i >= 0 && l.path {
+	if i := slices.IndexFunc(parts, credential.MatchString); i >= 0 && l.isPath {
 		parts = parts[:i]
-	} else if i := slices.IndexFunc(parts, beforeCredential.MatchString); i >= 0 && l.path {
+	} else if i := slices.IndexFunc(parts, beforeCredential.MatchString); i >= 0 && l.isPath {
 		parts = parts[:i+1]
 	} else if verb := statement.FindStringSubmatch(text); verb != nil {
 		parts = verb[1:2]
-	} else if !l.path && !l.message && len(parts) > 1 {
+	} else if !l.isPath && !l.isTopic && len(parts) > 1 {
 		parts = parts[len(parts)-1:]
 	}
 	all := wordsOf(strings.ReplaceAll(strings.Join(parts, "/"), "{id}", ""))
 	all = slices.DeleteFunc(all, func(word string) bool {
-		return !l.path && (word == "server" || word == "http" || strings.EqualFold(word, l.method))
+		return !l.isPath && (word == "server" || word == "http" || strings.EqualFold(word, l.method))
 	})
 	return strings.Join(all[:min(len(all), nameWordsMax)], "-")
 }

@@ -49,7 +49,7 @@ func (in *inference) countMachines(s *System) {
 			hosts[host] = max(hosts[host], l.zone)
 		}
 	}
-	if len(hosts) > 1 && s.hasDefaultName {
+	if len(hosts) > 1 && s.hasDefaultName { // such as unknown_service
 		s.Machines, s.Instances, s.Doubt = 1, int64(count), "its instances may be different programs"
 		in.note("%q is the default name of a service, so its %d instances may be different programs. They count as one machine. Give each program a service.name.", s.Name, count)
 		return

@@ -10,9 +10,9 @@ import (
 // message that a service handled. An arrival is a visit without a traced caller, which counts as external load. A
 // route is an operation of a system.
 
-// send records the producer span n as one call from v to the topic per message, and creates the consumers' visits.
-// Of nested producer spans, only the innermost counts.
-func (in *inference) send(v *visit, n *node) {
+// addPublish records the producer span n as one call from v to the topic per message, and creates the consumers'
+// visits. Of nested producer spans, only the innermost counts.
+func (in *inference) addPublish(v *visit, n *node) {
 	if slices.ContainsFunc(n.children, func(c *node) bool { return c.system == n.system && c.sendsMessage() }) {
 		in.addChildren(v, n)
 		return
@@ -23,7 +23,7 @@ func (in *inference) send(v *visit, n *node) {
 	}
 	for _, c := range n.children {
 		if c.consumesMessage() || c.system != n.system {
-			in.consume(c, topic, v, notAnArrival)
+			in.addConsumerVisits(c, topic, v, notAnArrival)
 		}
 	}
 }
@@ -31,9 +31,9 @@ func (in *inference) send(v *visit, n *node) {
 // notAnArrival is the weight of a message whose producer is in the same trace, so that it adds no external load.
 const notAnArrival = 0
 
-// consume creates the visits for the consumer span n, and returns their topic. If topic is nil, it is inferred
-// from the span. weight is the sampling weight of the trace if the span has no parent, and otherwise 0.
-func (in *inference) consume(n *node, topic *System, producer *visit, weight float64) *System {
+// addConsumerVisits creates the visits for the consumer span n, and returns their topic. If topic is nil, it is
+// inferred from the span. weight is the sampling weight of the trace if the span has no parent, and otherwise 0.
+func (in *inference) addConsumerVisits(n *node, topic *System, producer *visit, weight float64) *System {
 	if topic == nil {
 		topic = in.linkedTopic(n)
 	}
@@ -41,37 +41,37 @@ func (in *inference) consume(n *node, topic *System, producer *visit, weight flo
 	case slices.ContainsFunc(n.children, (*node).consumesMessage):
 		for _, c := range n.children {
 			if c.consumesMessage() {
-				in.consume(c, topic, producer, weight)
+				in.addConsumerVisits(c, topic, producer, weight)
 			}
 		}
 	case n.Operation.Step == spans.Receive:
-		in.handle(n.children, n, topic, producer, weight)
+		in.addMessageVisit(n.children, n, topic, producer, weight)
 	default:
-		in.handle([]*node{n}, n, topic, producer, weight)
+		in.addMessageVisit([]*node{n}, n, topic, producer, weight)
 	}
 	return topic
 }
 
-// handle creates the visit for a message or batch. fetch is the span that received it, and work has the spans that
-// processed it. topic and weight are as in consume.
-func (in *inference) handle(work []*node, fetch *node, topic *System, producer *visit, weight float64) *visit {
+// addMessageVisit creates the visit for a message or batch. fetch is the span that received it, and work has the
+// spans that processed it. topic and weight are as in addConsumerVisits.
+func (in *inference) addMessageVisit(work []*node, fetch *node, topic *System, producer *visit, weight float64) *visit {
 	if topic == nil {
 		topic = in.linkedTopic(fetch)
 	}
 	// A receive span without work may be an empty poll, or a sibling may process the message. Its duration is
-	// only waiting, so the visit takes no time and is marked as partial.
+	// only waiting, so the visit takes no time and is marked as incomplete.
 	idle := len(work) == 0 || work[0].system != fetch.system
 	if idle {
 		instant := *fetch.Span
 		instant.Start = instant.End
 		work = []*node{{Span: &instant, system: fetch.system, children: work}}
 	}
-	v := in.addVisit(work, producer, label{text: topic.Name, message: true})
-	v.isIncomplete, v.batch = v.isIncomplete || idle, max(1, int64(fetch.Batch), int64(len(fetch.Links)))
+	v := in.addVisit(work, producer, label{text: topic.Name, isTopic: true})
+	v.isIncomplete, v.batchSize = v.isIncomplete || idle, max(1, int64(fetch.Batch), int64(len(fetch.Links)))
 	in.subscriptions[subscription{topic, v.route}] = true
 	in.route(topic, label{}, nil) // a topic has its one route even without a producer
 	if weight > 0 {
-		in.arrivals = append(in.arrivals, arrival{visit: v, weight: weight * float64(v.batch), topic: topic})
+		in.arrivals = append(in.arrivals, arrival{visit: v, weight: weight * float64(v.batchSize), topic: topic})
 	}
 	return v
 }
@@ -80,7 +80,7 @@ func (in *inference) handle(work []*node, fetch *node, topic *System, producer *
 // sides can use different names, such as a RabbitMQ exchange and its queue.
 func (in *inference) linkedTopic(n *node) *System {
 	for _, link := range n.Links {
-		if sent := in.sends[link]; sent != nil {
+		if sent := in.linkedSends[link]; sent != nil {
 			return in.topicOf(sent)
 		}
 	}
@@ -91,7 +91,7 @@ func (in *inference) linkedTopic(n *node) *System {
 func (e *Endpoint) batch() float64 {
 	var messages int64
 	for _, v := range e.visits {
-		messages += max(1, v.batch)
+		messages += max(1, v.batchSize)
 	}
 	return max(1, float64(messages)/float64(max(1, len(e.visits))))
 }
@@ -123,7 +123,7 @@ func (e *Endpoint) divideAmongMessages() bool {
 // made twice and an extra call with half the probability.
 func (c Call) withMean(count float64) []Call {
 	const rounding = 0.02 // the relative error accepted to avoid an extra call
-	c.Times, c.Workers, c.share = max(1, int64(count*(1+rounding))), 0, min(1, count)
+	c.Times, c.Workers, c.sharePerMessage = max(1, int64(count*(1+rounding))), 0, min(1, count)
 	rest := count - float64(c.Times)
 	if rest <= rounding*count {
 		return []Call{c.withParallel(c.Parallel)}

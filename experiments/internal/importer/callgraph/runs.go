@@ -10,14 +10,14 @@ const nearby = 64
 
 // run is a series of consecutive or overlapping calls from one visit to one endpoint.
 type run struct {
-	to         *Endpoint
-	start, end int64
-	count      int64
-	busy       int64     // the sum of its calls' durations
-	last       int64     // when its last call began
-	firstEnd   int64     // when the first of them ended
-	split      bool      // it was split from a longer run, so its times are estimates
-	site       *callSite // nil until it is assigned
+	to                *Endpoint
+	start, end        int64
+	count             int64
+	summedDurations   int64     // of its calls
+	lastStart         int64     // when its last call began
+	firstEnd          int64     // when the first of them ended
+	hasEstimatedTimes bool      // align cut it from a longer run
+	site              *callSite // nil until it is assigned
 }
 
 // runsOf groups the calls of v into runs. A call extends the latest run to the same endpoint, unless the visit
@@ -29,7 +29,7 @@ func (s *sequence) runsOf(v *visit) (runs []run) {
 		if calls[i] = (run{to: c.to.endpoint, start: c.start, end: c.end, count: 1}); s.policyOf(c.to.endpoint).Detached {
 			calls[i].end = c.start
 		}
-		calls[i].busy, calls[i].last, calls[i].firstEnd = calls[i].end-c.start, c.start, calls[i].end
+		calls[i].summedDurations, calls[i].lastStart, calls[i].firstEnd = calls[i].end-c.start, c.start, calls[i].end
 	}
 	latest := map[*Endpoint]int{} // in runs
 	extendsRun := func(i int) bool {
@@ -68,12 +68,12 @@ func (r run) separates(before, next run) bool {
 	if r.to == next.to || isConcurrent {
 		return false
 	}
-	followsRun := r.start > before.last && !overlap(before.start, before.end, r.start, r.end)
+	followsRun := r.start > before.lastStart && !overlap(before.start, before.end, r.start, r.end)
 	outlastsRun := r.end > before.end+clockResolution
 	return outlastsRun || followsRun
 }
 
 func (r *run) add(other run) {
-	r.end, r.count, r.busy = max(r.end, other.end), r.count+other.count, r.busy+other.busy
-	r.last, r.firstEnd = max(r.last, other.last), min(r.firstEnd, other.firstEnd)
+	r.end, r.count, r.summedDurations = max(r.end, other.end), r.count+other.count, r.summedDurations+other.summedDurations
+	r.lastStart, r.firstEnd = max(r.lastStart, other.lastStart), min(r.firstEnd, other.firstEnd)
 }

@@ -14,9 +14,9 @@ type rootKey struct {
 
 // sampling describes how the traces of one request type were sampled.
 type sampling struct {
-	seen   []float32           // the sampling probability of each trace; used only in surveySampling
-	usual  float32             // the median probability over all requests, including those that were not sampled
-	credit map[float32]float64 // by probability: the accumulated fraction of an oversampled trace that is due to be kept
+	seen              []float32           // the sampling probability of each trace; used only in surveySampling
+	medianProbability float32             // over all requests, including those that were not sampled
+	credit            map[float32]float64 // by probability: the accumulated fraction of an oversampled trace that is due to be kept
 }
 
 func keyOfRoot(s *spans.Span) rootKey {
@@ -25,26 +25,26 @@ func keyOfRoot(s *spans.Span) rootKey {
 }
 
 // surveySampling finds the usual sampling probability of each request type. It is a weighted median, in which a
-// trace sampled with probability p represents 1/p requests.
+// trace sampled with probability p (Span.Sampled) represents 1/p requests.
 func (in *inference) surveySampling(all []spans.Span) {
-	in.shares = map[rootKey]*sampling{}
+	in.samplingByType = map[rootKey]*sampling{}
 	for i := range all {
 		if s := &all[i]; s.Parent == 0 && s.Sampled > 0 {
 			key := keyOfRoot(s)
-			if in.shares[key] == nil {
-				in.shares[key] = new(sampling)
+			if in.samplingByType[key] == nil {
+				in.samplingByType[key] = new(sampling)
 			}
-			in.shares[key].seen = append(in.shares[key].seen, s.Sampled)
+			in.samplingByType[key].seen = append(in.samplingByType[key].seen, s.Sampled)
 		}
 	}
-	for _, s := range in.shares {
+	for _, s := range in.samplingByType {
 		slices.Sort(s.seen)
 		var requests, passed float64
 		for _, p := range s.seen {
 			requests += 1 / float64(p)
 		}
 		for i := 0; passed < requests/2; i++ {
-			s.usual, passed = s.seen[i], passed+1/float64(s.seen[i])
+			s.medianProbability, passed = s.seen[i], passed+1/float64(s.seen[i])
 		}
 		s.seen = nil
 	}
@@ -57,23 +57,23 @@ const oversampledRatio = 1.5
 // prefers failed or slow requests would bias error rates and latencies, so oversampled traces are deterministically
 // downsampled to the usual probability.
 func (in *inference) requestsRepresented(t *tree) float64 {
-	if t.sampled == 0 {
+	if t.samplingProbability == 0 {
 		return 1
 	}
 	root := slices.IndexFunc(t.nodes, func(n node) bool { return n.Parent == 0 && n.Sampled > 0 })
 	if root < 0 {
-		return 1 / float64(t.sampled)
+		return 1 / float64(t.samplingProbability)
 	}
-	s := in.shares[keyOfRoot(t.nodes[root].Span)]
-	if t.sampled < oversampledRatio*s.usual {
-		return 1 / float64(t.sampled)
+	s := in.samplingByType[keyOfRoot(t.nodes[root].Span)]
+	if t.samplingProbability < oversampledRatio*s.medianProbability {
+		return 1 / float64(t.samplingProbability)
 	} else if s.credit == nil {
 		s.credit = map[float32]float64{}
 	}
-	if s.credit[t.sampled] += float64(s.usual / t.sampled); s.credit[t.sampled] < 0.5 {
+	if s.credit[t.samplingProbability] += float64(s.medianProbability / t.samplingProbability); s.credit[t.samplingProbability] < 0.5 {
 		in.oversampledDropped++
 		return 0
 	}
-	s.credit[t.sampled]--
-	return 1 / float64(s.usual)
+	s.credit[t.samplingProbability]--
+	return 1 / float64(s.medianProbability)
 }

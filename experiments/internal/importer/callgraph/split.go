@@ -79,7 +79,7 @@ func (n need) addVarying(e *Endpoint, found map[*Endpoint]bool) {
 // callers are redirected to it. Endpoints that cannot be split are recorded in in.Unsplit.
 func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 	parts, moved := map[*Endpoint]*route{}, map[*visit]bool{}
-	for _, e := range in.endpoints() {
+	for _, e := range in.serviceEndpoints() {
 		if !mixed[e] {
 			continue
 		}
@@ -102,7 +102,7 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 	for e := range parts {
 		e.visits = slices.DeleteFunc(e.visits, func(v *visit) bool { return moved[v] })
 	}
-	for _, e := range in.endpoints() {
+	for _, e := range in.serviceEndpoints() {
 		e.redirect(parts, moved)
 	}
 }
@@ -134,5 +134,5 @@ func (e *Endpoint) Whole() *Endpoint { return cmp.Or(e.origin, e) }
 // isFallback reports whether s is the fallback of any call. Such a system must not be split, because the
 // `fallback` key cannot name an endpoint.
 func (in *inference) isFallback(s *System) bool {
-	return slices.ContainsFunc(in.endpoints(), func(e *Endpoint) bool { return slices.ContainsFunc(s.Endpoints, e.fallsBackTo) })
+	return slices.ContainsFunc(in.serviceEndpoints(), func(e *Endpoint) bool { return slices.ContainsFunc(s.Endpoints, e.fallsBackTo) })
 }

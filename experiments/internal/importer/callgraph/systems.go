@@ -30,8 +30,8 @@ var embeddedDatabases = []string{"sqlite", "sqlite3", "h2", "h2database", "hsqld
 var writeVerbs = strings.Fields(`insert update upsert delete del unlink replace merge create drop alter truncate commit put save store
 	set mset hset hmset hdel hincr incr decr add sadd srem zadd zrem zincr lpush rpush lpop rpop xadd append cas expire findandmodify bulk index`)
 
-// productOf returns the product that a word in name refers to, such as redis for cart-redis, or "".
-func productOf(name string) string {
+// storeProductIn returns the product that a word in name refers to, such as redis for cart-redis, or "".
+func storeProductIn(name string) string {
 	for _, word := range wordsOf(name) {
 		if kind := products[word]; kind != "" {
 			return kind
@@ -93,32 +93,32 @@ func (in *inference) storeOf(n *node) *route {
 	if host == "localhost" || host == n.system.Name && o.Store == "" {
 		host = ""
 	}
-	isTracedService := in.servers[host] && productOf(host) != "" // only named like a store
+	isTracedService := in.hasServerSpans[host] && storeProductIn(host) != "" // only named like a store
 	isNonHTTPClient := n.is(spans.Client) && o.Method == "" && o.Route == ""
 	isBareLeaf := n.children == nil && o.Peer == "" && o.Method == "" && !n.is(spans.Internal) && n.parent != nil
 	switch {
 	case n.is(spans.Server), slices.Contains(embeddedDatabases, o.Store), isTracedService:
 		return nil
 	case o.Store != "":
-		kind := cmp.Or(products[o.Store], productOf(host), "primary")
+		kind := cmp.Or(products[o.Store], storeProductIn(host), "primary")
 		if host == "" {
-			to := in.operation(kind, o.Store, n)
+			to := in.queryRoute(kind, o.Store, n)
 			to.system.Unnamed = true
 			return to
 		}
-		return in.operation(kind, host, n)
-	case isNonHTTPClient && productOf(host) != "":
-		return in.operation(productOf(host), host, n)
-	case isBareLeaf && productOf(o.Name) != "":
-		to := in.operation(productOf(o.Name), productOf(o.Name), n)
+		return in.queryRoute(kind, host, n)
+	case isNonHTTPClient && storeProductIn(host) != "":
+		return in.queryRoute(storeProductIn(host), host, n)
+	case isBareLeaf && storeProductIn(o.Name) != "":
+		to := in.queryRoute(storeProductIn(o.Name), storeProductIn(o.Name), n)
 		to.system.Unnamed = true
 		return to
 	}
 	return nil
 }
 
-// operation returns the route for the query of span n at the store with the given kind and name.
-func (in *inference) operation(kind, store string, n *node) *route {
+// queryRoute returns the route for the query of span n at the store with the given kind and name.
+func (in *inference) queryRoute(kind, store string, n *node) *route {
 	return in.route(in.system(kind, store), label{text: cmp.Or(n.Operation.Verb, n.Operation.Name)}, nil)
 }
 

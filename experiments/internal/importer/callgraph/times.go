@@ -50,19 +50,20 @@ func (in *inference) fitLink() {
 	for _, e := range in.Entries {
 		requests += float64(e.Requests)
 	}
-	if in.latencyVariesByCallee = requests > 0 && off > max(requests*in.scale()/latencyParts, mean*float64(len(all))/roundTripParts); in.latencyVariesByCallee {
+	if in.latencyVariesByCallee = requests > 0 && off > max(requests*in.typicalLatency()/latencyParts, mean*float64(len(all))/roundTripParts); in.latencyVariesByCallee {
 		all = nearest
 	}
 	if all != nil { // the round trips of calls without a client span must fit within the caller's self time
-		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.scale()/latencyParts {
+		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.typicalLatency()/latencyParts {
 			all, in.latencyVariesByCallee = tightest, true
 		}
 	}
-	in.Link = fit(all, in.scale()).oneWay()
+	in.Link = fit(all, in.typicalLatency()).oneWay()
 }
 
-// scale returns the median latency of the busiest entry point. Errors that are small relative to it are ignored.
-func (in *inference) scale() float64 {
+// typicalLatency returns the median latency of the busiest entry point. Errors that are small relative to it are
+// ignored.
+func (in *inference) typicalLatency() float64 {
 	if len(in.Entries) == 0 {
 		return 0
 	}
@@ -76,7 +77,7 @@ func (in *inference) fitTimes(s *System) {
 	for i, e := range s.Endpoints {
 		own[i] = in.selfTimes(e)
 	}
-	s.Threads = excludeQueued(own)
+	s.Threads = inferConcurrencyLimit(own) // also marks the requests that queued as not usable
 	for i, e := range s.Endpoints {
 		var before, after, whole []float64
 		var sumAfter, sum float64
@@ -89,9 +90,9 @@ func (in *inference) fitTimes(s *System) {
 		const selfTimeParts = 5 // heuristic: less than a fifth is not worth a separate key
 		isAfterNegligible := sumAfter < sum/selfTimeParts || sumAfter < float64(len(after))*float64(clockResolution)
 		if isAfterNegligible {
-			e.Before = fit(whole, in.scale())
+			e.Before = fit(whole, in.typicalLatency())
 		} else {
-			e.Before, e.After = fit(before, in.scale()), fit(after, in.scale())
+			e.Before, e.After = fit(before, in.typicalLatency()), fit(after, in.typicalLatency())
 		}
 	}
 	in.fitQueries(s)
@@ -106,7 +107,7 @@ func (in *inference) selfTimes(e *Endpoint) []timing {
 	}
 	timings := make([]timing, 0, len(e.visits))
 	for _, v := range e.visits {
-		e.Latency += time.Duration(v.duration() / max(1, v.batch) / int64(len(e.visits)))
+		e.Latency += time.Duration(v.duration() / max(1, v.batchSize) / int64(len(e.visits)))
 		var waited float64
 		reached, last := v.start, v.end
 		for _, c := range v.calls { // by their starts
@@ -120,8 +121,8 @@ func (in *inference) selfTimes(e *Endpoint) []timing {
 				last = reached
 			}
 		}
-		e.Waiting += time.Duration(waited / float64(max(1, v.batch)) / float64(len(e.visits)))
-		if v.timedByClient {
+		e.Waiting += time.Duration(waited / float64(max(1, v.batchSize)) / float64(len(e.visits)))
+		if v.timedByClient { // it has no server span, so its duration includes the network
 			waited += in.roundTrip()
 		} else if in.latencyVariesByCallee && v.roundTrip > 0 {
 			waited -= max(0, float64(v.roundTrip)-in.roundTrip())
@@ -133,7 +134,7 @@ func (in *inference) selfTimes(e *Endpoint) []timing {
 			one.instance = v.process.Instance
 		}
 		one.time, one.after = in.withoutHiddenTrips(e, v, one.time, one.after)
-		one.time, one.after = one.time/float64(max(1, v.batch)), one.after/float64(max(1, v.batch))
+		one.time, one.after = one.time/float64(max(1, v.batchSize)), one.after/float64(max(1, v.batchSize))
 		timings = append(timings, one)
 	}
 	return timings
@@ -177,7 +178,7 @@ func (in *inference) fitQueries(s *System) {
 		for _, q := range requested {
 			pool = append(pool, timings[q])
 		}
-		if size := excludeQueued(pool); size > 0 && store.Kind != "zookeeper" {
+		if size := inferConcurrencyLimit(pool); size > 0 && store.Kind != "zookeeper" {
 			s.Pools[store] = size
 		}
 	}
@@ -187,10 +188,10 @@ func (in *inference) fitQueries(s *System) {
 			var times []float64
 			for _, one := range timings[query{e, c.To}] {
 				if one.usable {
-					times = append(times, one.time*cmp.Or(c.share, 1))
+					times = append(times, one.time*cmp.Or(c.sharePerMessage, 1))
 				}
 			}
-			c.Query = fitMinusOverhead(times, in.roundTrip(), in.scale())
+			c.Query = fitMinusOverhead(times, in.roundTrip(), in.typicalLatency())
 		}
 	}
 }

@@ -19,27 +19,27 @@ type node struct {
 
 // tree holds the linked spans of one trace. Its slices are reused for the next trace.
 type tree struct {
-	nodes     []node
-	order     []*node        // the nodes that are not skipped, sorted by start time
-	tops      []*node        // without a parent in the trace
-	orphans   map[*node]bool // the tops that refer to a parent which is missing
-	sampled   float32        // the sampling probability; 0 if unknown
-	simulated bool           // the trace was written by nines trace
+	nodes               []node
+	order               []*node        // the nodes that are not skipped, sorted by start time
+	tops                []*node        // without a parent in the trace
+	orphans             map[*node]bool // the tops that refer to a parent which is missing
+	samplingProbability float32        // 0 if unknown
+	simulated           bool           // the trace was written by nines trace
 }
 
 // build links the spans of a trace, which are sorted by their IDs.
 func (t *tree) build(trace []spans.Span, service func(*spans.Span) *System) error {
-	t.nodes, t.order, t.tops, t.sampled = slices.Grow(t.nodes[:0], len(trace)), t.order[:0], t.tops[:0], 0
+	t.nodes, t.order, t.tops, t.samplingProbability = slices.Grow(t.nodes[:0], len(trace)), t.order[:0], t.tops[:0], 0
 	t.orphans = nil
 	root := slices.IndexFunc(trace, func(s spans.Span) bool { return s.Parent == 0 })
-	t.simulated = root >= 0 && trace[root].Process.Simulated
+	t.simulated = root >= 0 && trace[root].Process.Simulated // exported by the command "nines trace"
 	for i := range trace {
 		t.nodes = append(t.nodes, node{Span: &trace[i]})
 		if !t.simulated || trace[i].Process != trace[root].Process { // skip the spans of simulated clients
 			t.nodes[i].system = service(&trace[i])
 		}
-		if p := trace[i].Sampled; p > 0 && (t.sampled == 0 || trace[i].Parent == 0) {
-			t.sampled = p
+		if p := trace[i].Sampled; p > 0 && (t.samplingProbability == 0 || trace[i].Parent == 0) {
+			t.samplingProbability = p
 		}
 	}
 	for i := range t.nodes {

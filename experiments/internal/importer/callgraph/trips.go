@@ -55,7 +55,7 @@ func (in *inference) withoutHiddenTrips(e *Endpoint, v *visit, before, after flo
 // nil if trip fits everywhere. excess is the total time by which trip exceeds the available self times.
 func (in *inference) tightestTrips(trip float64) (tightest []float64, excess float64) {
 	least := trip
-	for _, e := range in.endpoints() {
+	for _, e := range in.serviceEndpoints() {
 		var rooms, counts []float64
 		for _, v := range e.visits {
 			if v.failed || v.isIncomplete || !slices.ContainsFunc(v.calls, call.lacksClient) {

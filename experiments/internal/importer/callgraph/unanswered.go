@@ -45,7 +45,7 @@ func (in *inference) resolveUnknownCallees() {
 					c.to = in.byPeer(v, c, traced)
 				}
 				if c.to != nil {
-					c.to.called = true
+					c.to.isInferredTarget = true
 				}
 			}
 		}
@@ -67,7 +67,7 @@ var publicDomain = regexp.MustCompile(`\.|^(com|org|net|app|cloud|[a-z]{2})$`)
 // host. traced maps lower-case names to instrumented services. If no traced route matches, byPeer creates the
 // route, and the service if needed, and adds a visit with the times that the client observed.
 func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route {
-	host := hostOf(c.operation.Peer)
+	host := hostOf(c.operation.Peer) // shorter than Peer if that has a Kubernetes suffix such as .svc
 	short, rest, _ := strings.Cut(host, ".")
 	callee := cmp.Or(traced[host], traced[host+"."+v.route.system.Namespace])
 	private := strings.HasSuffix(host, ".local") || strings.HasSuffix(host, ".internal")
@@ -83,13 +83,13 @@ func (in *inference) byPeer(v *visit, c *call, traced map[string]*System) *route
 		return nil
 	}
 	requested, rank := labelOfOperation(c.operation)
-	forwardsRequest := rank == rankSpanName && c.operation.Proxy && v.route.path
+	forwardsRequest := rank == rankSpanName && c.operation.Proxy && v.route.isPath // a proxy's span that names no route or path
 	if forwardsRequest {
 		requested = v.route.label
 	}
 	if callee == nil {
 		callee, requested = in.system(Service, host), label{}
-		callee.Untraced, callee.isClusterHost = true, len(host) < len(c.operation.Peer)
+		callee.Untraced, callee.isKubernetesHost = true, len(host) < len(c.operation.Peer)
 	} else if likely := in.likeliest(callee, requested); likely != nil {
 		return likely
 	}
@@ -105,7 +105,7 @@ const routesSearched = 100
 // likeliest returns the traced route of callee that matches the label of a client span. Without a match, it
 // returns nil if the label is an HTTP path, and otherwise the busiest route.
 func (in *inference) likeliest(callee *System, requested label) *route {
-	if same := in.routes[routeKey{system: callee, label: requested}]; requested.path && same != nil && same.visits > 0 {
+	if same := in.routes[routeKey{system: callee, label: requested}]; requested.isPath && same != nil && same.visits > 0 {
 		return same
 	}
 	if callee.routes == nil {
@@ -115,7 +115,7 @@ func (in *inference) likeliest(callee *System, requested label) *route {
 	name := requested.name()
 	if i := slices.IndexFunc(callee.routes[:min(len(callee.routes), routesSearched)], func(r *route) bool { return r.name() == name }); i >= 0 {
 		return callee.routes[i]
-	} else if requested.path {
+	} else if requested.isPath {
 		return nil
 	}
 	return callee.routes[0]

@@ -16,10 +16,10 @@ type timing struct {
 	usable     bool    // it can be used for fitting a distribution
 }
 
-// excludeQueued infers the concurrency limit of an instance, above which requests queue, and returns it, or 0 if
-// the times show none. It marks the requests that queued as unusable, because the simulation adds queueing delay
+// inferConcurrencyLimit infers the concurrency limit of an instance, above which requests queue, and returns it, or 0
+// if the times show none. It marks the requests that queued as unusable, because the simulation adds queueing delay
 // itself. Each group holds the timings of one operation, and keeps at least one usable sample if it had any.
-func excludeQueued(groups [][]timing) (limit int64) {
+func inferConcurrencyLimit(groups [][]timing) (limit int64) {
 	busy := countAhead(groups)
 	for { // long queueing delays mask short ones, so repeat the search after excluding them
 		lower := queueingThreshold(groups, busy)

@@ -17,7 +17,7 @@ type visit struct {
 	start, end int64
 	calls      []call
 	caller     *visit
-	batch      int64 // the number of messages handled together; 0 means 1
+	batchSize  int64 // the number of messages handled together; 0 means 1
 	roundTrip  int64 // the network round trip: the client span's duration minus the visit's; 0 if unknown
 
 	failed         bool
@@ -71,11 +71,11 @@ func (in *inference) walk(t *tree, weight float64) {
 		isPollLoop := hasPoll && top.children[fetch].system == top.system && top.children[fetch].children == nil
 		switch {
 		case top.consumesMessage():
-			in.consume(top, nil, nil, weight)
+			in.addConsumerVisits(top, nil, nil, weight)
 		case isPollLoop:
 			// The span is one iteration of a consumer's loop. The wait for the message is not service time.
 			n := top.children[fetch]
-			v := in.handle(slices.Delete(top.children, fetch, fetch+1), n, nil, nil, weight)
+			v := in.addMessageVisit(slices.Delete(top.children, fetch, fetch+1), n, nil, nil, weight)
 			v.start, v.end, v.isIncomplete = min(n.End, top.End), top.End, false
 		default:
 			v := in.addVisit([]*node{top}, nil, labelOf(top))
@@ -90,7 +90,7 @@ func (in *inference) walk(t *tree, weight float64) {
 		}
 	}
 	for i := earlier; i < len(in.arrivals); i++ {
-		in.arrivals[i].hasSamplingRate = t.sampled > 0
+		in.arrivals[i].hasSamplingRate = t.samplingProbability > 0
 	}
 }
 
@@ -120,9 +120,9 @@ func (in *inference) addSpan(v *visit, n *node) {
 	switch {
 	case n.Operation.Step == spans.Settle:
 	case n.consumesMessage():
-		in.consume(n, nil, v, notAnArrival)
+		in.addConsumerVisits(n, nil, v, notAnArrival)
 	case n.sendsMessage():
-		in.send(v, n)
+		in.addPublish(v, n)
 	case !hasCallee && in.addQuery(v, n):
 	case n.is(spans.Client) && !hasCallee && !n.wrapsCalls():
 		v.calls = append(v.calls, callOf(n, nil))
@@ -189,11 +189,11 @@ func (in *inference) addChildren(v *visit, n *node) {
 		case !c.isCalleeOf(n):
 			in.addSpan(v, c)
 		case c.consumesMessage():
-			topic := in.consume(c, nil, v, notAnArrival)
+			topic := in.addConsumerVisits(c, nil, v, notAnArrival)
 			v.calls = append(v.calls, call{to: in.route(topic, label{}, nil), start: n.End, end: n.End, notAwaited: true})
-		case c.is(spans.Client) && c.children == nil && productOf(c.system.Name) != "":
+		case c.is(spans.Client) && c.children == nil && storeProductIn(c.system.Name) != "":
 			// The caller's library has made the span, under the name of the store.
-			v.calls = append(v.calls, callOf(c, in.operation(productOf(c.system.Name), c.system.Name, c)))
+			v.calls = append(v.calls, callOf(c, in.queryRoute(storeProductIn(c.system.Name), c.system.Name, c)))
 		case c.is(spans.Server) || c.is(spans.Unspecified) && !slices.ContainsFunc(loose, ofService(c)):
 			in.callWithoutClient(v, []*node{c}, labelOf(c))
 		case slices.ContainsFunc(loose, ofService(c)):
@@ -227,7 +227,7 @@ func (in *inference) callWithoutClient(v *visit, tops []*node, requested label) 
 // collectCrossTraceFacts collects the facts that span several traces, before any trace is walked: sampling
 // probabilities, namespaces, which services have server spans, and the producer spans that links refer to.
 func (in *inference) collectCrossTraceFacts(all []spans.Span) {
-	in.sends, in.servers = map[spans.Ref]*spans.Operation{}, map[string]bool{}
+	in.linkedSends, in.hasServerSpans = map[spans.Ref]*spans.Operation{}, map[string]bool{}
 	in.namespaces = map[string]string{}
 	in.surveySampling(all)
 	for i := range all {
@@ -237,16 +237,16 @@ func (in *inference) collectCrossTraceFacts(all []spans.Span) {
 			in.namespaces[p.Service] = severalNamespaces
 		}
 		if all[i].Operation.Kind == spans.Server {
-			in.servers[all[i].Process.Service] = true
+			in.hasServerSpans[all[i].Process.Service] = true
 		}
 		for _, link := range all[i].Links {
-			in.sends[link] = nil
+			in.linkedSends[link] = nil
 		}
 	}
-	for i := 0; i < len(all) && len(in.sends) > 0; i++ {
+	for i := 0; i < len(all) && len(in.linkedSends) > 0; i++ {
 		ref := spans.Ref{Trace: all[i].Trace, ID: all[i].ID}
-		if _, linked := in.sends[ref]; linked && (&node{Span: &all[i]}).sendsMessage() {
-			in.sends[ref] = all[i].Operation
+		if _, linked := in.linkedSends[ref]; linked && (&node{Span: &all[i]}).sendsMessage() {
+			in.linkedSends[ref] = all[i].Operation
 		}
 	}
 }

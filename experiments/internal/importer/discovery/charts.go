@@ -50,7 +50,7 @@ func (s *survey) charts() (tops []piece) {
 	return tops
 }
 
-// chart describes a chart by the helm command that renders it. The chart counts as one workload, because its
+// chart describes a chart by the helm command that renders it. The chart counts as one Kubernetes workload, because its
 // contents are unknown until then.
 func (s *survey) chart(f *File) *Description {
 	c, _ := decode[chart](f.Text)

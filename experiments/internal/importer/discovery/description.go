@@ -26,10 +26,10 @@ type Description struct {
 	// IsAskedFor means that it comes first because the user has named its environment.
 	IsAskedFor bool
 
-	paths     []string // the arguments of "nines import", apart from the renderers' output
-	stage     environments.Stage
-	objects   map[string][]manifests.Identity // by name
-	workloads int                             // how many of the objects run containers
+	importArgs []string // the arguments of "nines import", apart from the renderers' output
+	stage      environments.Stage
+	objects    map[string][]manifests.Identity // by name
+	workloads  int                             // how many of the objects run containers, as a Deployment does
 }
 
 // Renderer is the command that turns a kustomization or chart into manifests. It is shown to the user, and never
@@ -47,7 +47,7 @@ func (d *Description) Command(others []string) string {
 	if d.Renderers != nil {
 		line = pipeline(d.Renderers) + " | nines import -"
 	}
-	for _, file := range slices.Concat(d.paths, others) {
+	for _, file := range slices.Concat(d.importArgs, others) {
 		line += " " + shellArgument(file)
 	}
 	return line
@@ -84,7 +84,7 @@ func (d *Description) Add(other *Description) {
 	d.Projects = append(d.Projects, other.Projects...)
 	d.Renderers = append(d.Renderers, other.Renderers...)
 	d.Doubtful = append(d.Doubtful, other.Doubtful...)
-	d.paths = append(d.paths, other.paths...)
+	d.importArgs = append(d.importArgs, other.importArgs...)
 	if d.stage == environments.Unmarked {
 		d.stage = other.stage
 	}
@@ -155,7 +155,7 @@ func (d *Description) Overlaps(other *Description) bool { return d.overlap(other
 func Plain(files ...*File) *Description {
 	d := &Description{Files: files}
 	for _, f := range files {
-		d.Places, d.paths = append(d.Places, f.Path), append(d.paths, f.Path)
+		d.Places, d.importArgs = append(d.Places, f.Path), append(d.importArgs, f.Path)
 		d.define(f.Objects.Identities()...)
 	}
 	return d

@@ -40,9 +40,9 @@ var (
 
 	versionLine = regexp.MustCompile(`(?m)^[-\s\x{a0}]*apiVersion:[ \x{a0}]*["']?(v1\b|[\w.-]+/|[{$])|\{\s*"?apiVersion"?:|"apiVersion":`)
 	kindLine    = regexp.MustCompile(`(?m)^kind:[ "']*(\w*)`)
-	// idleKind matches the kinds of objects that define no service, so that an error in them is not a gap in the
+	// nonServiceKind matches the kinds of objects that define no service, so that an error in them is not a gap in the
 	// import.
-	idleKind = regexp.MustCompile(`^(Secret|(Cron)?Job|ServiceAccount|(Cluster)?(Role|RoleBinding|Issuer)|Certificate|Namespace|Config|CustomResourceDefinition)$`)
+	nonServiceKind = regexp.MustCompile(`^(Secret|(Cron)?Job|ServiceAccount|(Cluster)?(Role|RoleBinding|Issuer)|Certificate|Namespace|Config|CustomResourceDefinition)$`)
 	// pipelineLine shows a file of a CI system, whose steps may quote manifests.
 	pipelineLine = regexp.MustCompile(`(?m)^(jobs|steps|stages|pipelines):`)
 )
@@ -66,7 +66,7 @@ func Parse(name string, text []byte) *File {
 	f := &File{Path: name, Text: text}
 	f.Problem = f.Objects.Read(name, text)
 	switch byName := FormByName(name); {
-	case len(f.Objects.Identities()) > 0:
+	case len(f.Objects.Identities()) > 0: // it defines Kubernetes objects
 	case byName == Chart || byName == Kustomization:
 		f.Form, f.Problem = byName, nil
 	case f.Problem == nil:
@@ -90,7 +90,7 @@ func (f *File) Matters() bool {
 		return true
 	}
 	kinds := kindLine.FindAllSubmatch(f.Text, -1)
-	mayRun := kinds == nil || slices.ContainsFunc(kinds, func(match [][]byte) bool { return !idleKind.Match(match[1]) })
+	mayRun := kinds == nil || slices.ContainsFunc(kinds, func(match [][]byte) bool { return !nonServiceKind.Match(match[1]) })
 	return mayRun && versionLine.Match(f.Text) && !pipelineLine.Match(f.Text)
 }
 

@@ -22,14 +22,14 @@ const alternativesMax = 12
 // directory.
 type piece struct {
 	*Description
-	at        string         // its path
-	leaves    []*Description // the files, kustomizations and charts in it
-	isPartial bool           // importing its directory would give a different result, so commands must list its parts
-	isWanted  bool           // it contains a leaf in joiner.wanted
+	location      string         // its path
+	leaves        []*Description // the files, kustomizations and charts in it
+	mustListParts bool           // importing its directory would give a different result
+	isWanted      bool           // it contains a leaf in joiner.wanted
 }
 
-func leaf(at string, d *Description) piece {
-	return piece{Description: d, at: at, leaves: []*Description{d}, isPartial: d.Renderers != nil}
+func leaf(location string, d *Description) piece {
+	return piece{Description: d, location: location, leaves: []*Description{d}, mustListParts: d.Renderers != nil}
 }
 
 func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
@@ -53,7 +53,7 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 		}
 	}
 	if len(leaves) > 0 {
-		add(s.best(leaves))
+		add(s.joinPreferred(leaves))
 	}
 	for e := environments.Production; e <= environments.Test; e++ {
 		for _, p := range leaves {
@@ -69,7 +69,7 @@ func (s *survey) alternatives(leaves []piece) (all []*Description) {
 
 // stageBelow returns the stage in the piece's path relative to dir, or else the stage that it already has.
 func (p piece) stageBelow(dir string) environments.Stage {
-	rest, _ := relativeTo(dir, p.at)
+	rest, _ := relativeTo(dir, p.location)
 	return cmp.Or(environments.Of(rest), p.stage)
 }
 
@@ -79,11 +79,11 @@ func (j joiner) join(dir string, leaves []piece) piece {
 	entries := j.entries(dir, leaves)
 	slices.SortStableFunc(entries, j.compare)
 	holdsExamples := slices.Contains(exampleNames, path.Base(dir)) && dir != j.root
-	joined := piece{Description: &Description{}, at: dir}
+	joined := piece{Description: &Description{}, location: dir}
 	for i, p := range entries {
 		isOtherExample := holdsExamples && i > 0 && !p.isLeaf()
 		if isOtherExample || p.contradicts(joined.Description) {
-			joined.isPartial = true
+			joined.mustListParts = true
 			isProduction := p.stage == environments.Production && (p.ownStage() == p.stage || p.isLeaf())
 			isDeclined := j.isAsked && joined.isWanted && isProduction
 			if !isDeclined && p.mayAddTo(joined.Description) {
@@ -93,19 +93,19 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		}
 		joined.Add(p.Description)
 		joined.leaves = append(joined.leaves, p.leaves...)
-		joined.isPartial = joined.isPartial || p.isPartial
+		joined.mustListParts = joined.mustListParts || p.mustListParts
 		joined.isWanted = joined.isWanted || p.isWanted
 	}
 	if first := entries[0]; first.stage == environments.Unmarked && first.workloads > 0 {
 		joined.stage = min(joined.stage, environments.Unmarked) // a development add-on does not make the whole directory a development one
 	}
-	isWholeSubdirectory := !joined.isPartial && dir != j.root
+	isWholeSubdirectory := !joined.mustListParts && dir != j.root
 	onlyWrapsDirectory := len(entries) == 1 && !entries[0].isLeaf() // then the inner directory is the better name
 	if isWholeSubdirectory && !onlyWrapsDirectory {
-		joined.Places, joined.paths = []string{dir}, []string{dir}
+		joined.Places, joined.importArgs = []string{dir}, []string{dir}
 	}
 	slices.Sort(joined.Places)
-	slices.Sort(joined.paths)
+	slices.Sort(joined.importArgs)
 	return joined
 }
 
@@ -114,7 +114,7 @@ func (j joiner) join(dir string, leaves []piece) piece {
 func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 	inner := map[string][]piece{}
 	for _, p := range leaves {
-		rest, _ := relativeTo(dir, p.at)
+		rest, _ := relativeTo(dir, p.location)
 		if name, _, isDeeper := strings.Cut(rest, "/"); isDeeper {
 			inner[name] = append(inner[name], p)
 		} else {
@@ -143,19 +143,19 @@ func (p piece) ownStage() environments.Stage {
 	if definesNothing { // for example, a "staging" certificate issuer
 		return environments.Unmarked
 	}
-	name := path.Base(p.at)
+	name := path.Base(p.location)
 	for _, workload := range slices.Sorted(maps.Keys(p.objects)) {
 		first, rest, _ := strings.Cut(workload, "-")
-		isOrdinary := environments.OfWord(first) != environments.Unmarked && environments.Of(rest) == environments.Unmarked && !environments.IsUnambiguous(first)
+		mayBeOrdinaryWord := environments.OfWord(first) != environments.Unmarked && environments.Of(rest) == environments.Unmarked && !environments.IsUnambiguous(first) // unlike "prod"
 		isNamedAfterWorkload := p.workloads > 0 && strings.HasPrefix(name, workload) && p.objects[workload][0].Kind != "Namespace"
-		if isOrdinary && isNamedAfterWorkload {
+		if mayBeOrdinaryWord && isNamedAfterWorkload {
 			return environments.Of(strings.TrimPrefix(name, first))
 		}
 	}
 	return environments.Of(name)
 }
 
-// compare orders pieces by preference: wanted pieces, then pieces of the favourite stage or of no stage, then the
+// compare orders pieces by preference: wanted pieces, then pieces of the preferred stage or of no stage, then the
 // rest by stage. Larger pieces win ties.
 func (j joiner) compare(a, b piece) int {
 	return cmp.Or(
@@ -180,7 +180,7 @@ func (j joiner) compareAlike(a, b piece) int {
 		cmp.Compare(len(b.Renderers), len(a.Renderers)))
 }
 
-// weight counts a piece's workloads, doubled for the favourite stage. This heuristic lets production win with half
+// weight counts a piece's workloads, doubled for the preferred stage. This heuristic lets production win with half
 // as many workloads, because it often uses managed stores that the files do not define.
 func (j joiner) weight(p piece) int {
 	if p.stage == j.preferredStage {

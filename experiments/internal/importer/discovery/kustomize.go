@@ -16,8 +16,8 @@ import (
 // standing alone.
 
 var (
-	listingKeys = []string{"resources", "bases", "components"}                                                   // keys that list resources
-	idleKeys    = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"} // keys that cannot affect the scenario
+	listingKeys    = []string{"resources", "bases", "components"}                                                   // keys that list resources
+	irrelevantKeys = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"} // keys that cannot affect the scenario
 )
 
 // overlay is the state of resolving one kustomization and its bases.
@@ -66,7 +66,7 @@ func (o *overlay) follow(f *File) {
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
 		values := slices.DeleteFunc(scalars(keys[key]), func(value string) bool { return value == "" })
 		switch {
-		case len(values) == 0 || slices.Contains(idleKeys, key):
+		case len(values) == 0 || slices.Contains(irrelevantKeys, key):
 		case slices.Contains(listingKeys, key):
 			for _, name := range values {
 				o.add(f.dir(), name)
@@ -75,7 +75,7 @@ func (o *overlay) follow(f *File) {
 			o.transform(f, key, values)
 		}
 	}
-	o.generate(f)
+	o.generateConfigMaps(f)
 }
 
 func (o *overlay) change(matters bool) { o.changes, o.matters = true, o.matters || matters }
@@ -130,12 +130,12 @@ func (o *overlay) piece() piece {
 	}
 	if o.changes {
 		command := strings.Join(append([]string{"kubectl kustomize", shellArgument(dir)}, o.flags...), " ")
-		d.paths, d.Renderers = nil, []Renderer{{Dir: dir, Matters: o.matters, command: command}}
+		d.importArgs, d.Renderers = nil, []Renderer{{Dir: dir, Matters: o.matters, command: command}}
 	}
 	p := leaf(o.top.Path, d)
 	for f := range o.seen {
 		if _, isBelow := relativeTo(dir, f.Path); !isBelow {
-			p.isPartial = true
+			p.mustListParts = true // importing dir alone would miss this file
 		}
 	}
 	return p

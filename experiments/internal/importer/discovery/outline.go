@@ -44,8 +44,8 @@ func (o outline) references(dir string) []string {
 	return all
 }
 
-// canRunAlone reports whether the file can run alone: every service has an image, a build or a base, or may get one
-// from an include.
+// canRunAlone reports whether the file can run alone: every service has an image, a build or an extends key, or may
+// get one from an include.
 func (o outline) canRunAlone() bool {
 	for _, service := range o.Services {
 		lacksImage := service.Image.IsZero() && service.Build.IsZero() && service.Extends.IsZero()
@@ -59,7 +59,7 @@ func (o outline) canRunAlone() bool {
 // hostPattern matches a word where an address has its host, and not its scheme.
 var hostPattern = regexp.MustCompile(`(?:^|//|[@=, ])([\w.-]+)(?:$|:\d|/)`)
 
-// isOverrideOf reports whether the file is an override of base. It is if it is incomplete, if it refers to a service
+// isOverrideOf reports whether the file is an override of base. It is if it cannot run alone, if it refers to a service
 // that only base defines, or if it has fewer services and no connections between them.
 func (o outline) isOverrideOf(base outline) bool {
 	isConnected := false

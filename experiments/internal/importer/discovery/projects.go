@@ -72,7 +72,7 @@ func (s *survey) stacks(f *File) [][]*File {
 		return [][]*File{{base, f}}
 	case slices.Contains(defaultNames, path.Base(f.Path)) || !o.Include.IsZero():
 		return [][]*File{{f}}
-	case o.isOverrideOf(s.outline(base)) || isShared(base):
+	case o.isOverrideOf(s.outline(base)) || isNamedAsBase(base):
 		return [][]*File{{base, f}}
 	case environments.Of(path.Base(f.Path)) == environments.Production:
 		return [][]*File{{f}, {base, f}}
@@ -92,13 +92,13 @@ func firstNamed(files []*File, names []string) *File {
 // baseAmong returns the Compose file that the others in its directory override, or nil.
 func baseAmong(files []*File) *File {
 	base := firstNamed(files, defaultNames)
-	if i := slices.IndexFunc(files, isShared); base == nil && i >= 0 {
+	if i := slices.IndexFunc(files, isNamedAsBase); base == nil && i >= 0 {
 		return files[i]
 	}
 	return base
 }
 
-func isShared(f *File) bool {
+func isNamedAsBase(f *File) bool {
 	return slices.ContainsFunc(environments.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(baseDirNames, word) })
 }
 
@@ -163,9 +163,9 @@ func (s *survey) joinByNetworks(all []*Description) []*Description {
 			}
 		default:
 			best.Add(d)
-			best.paths = nil // list directories, because named files would be merged as overrides
+			best.importArgs = nil // list directories, because named files would be merged as overrides
 			for _, files := range best.Projects {
-				best.paths = append(best.paths, files[0].dir())
+				best.importArgs = append(best.importArgs, files[0].dir())
 			}
 			all, i = slices.Delete(all, i, i+1), 0 // start again, because d may add networks
 		}

@@ -63,15 +63,15 @@ func Survey(root, environment string, files []*File, tree Tree) (found Found) {
 			found.Unlisted = append(found.Unlisted, f.Path)
 			continue
 		}
-		d := Plain(f)
+		d := Plain(f) // needs no rendering
 		d.stage = namespaceStage(f)
 		leaves = append(leaves, leaf(f.Path, d))
 	}
-	clusters, projects := s.alternatives(leaves), s.projects()
-	found.Readable = slices.Concat(clusters, projects)
-	hasBoth := clusters != nil && projects != nil
-	if hasBoth && beats(projects[0], clusters[0]) {
-		found.Readable = slices.Concat(projects, clusters)
+	kubernetes, projects := s.alternatives(leaves), s.projects()
+	found.Readable = slices.Concat(kubernetes, projects)
+	hasBoth := kubernetes != nil && projects != nil
+	if hasBoth && beats(projects[0], kubernetes[0]) {
+		found.Readable = slices.Concat(projects, kubernetes)
 	}
 	slices.SortStableFunc(found.Readable, requestedFirst)
 	return found
@@ -97,12 +97,12 @@ const wholeSystemMin = 3
 
 // beats reports whether a Compose project is preferred to the manifests. It usually is not, because a team with
 // both tends to run Kubernetes in production.
-func beats(project, cluster *Description) bool {
-	if project.stage == environments.Production && cluster.stage > environments.Unmarked {
+func beats(project, kubernetes *Description) bool {
+	if project.stage == environments.Production && kubernetes.stage > environments.Unmarked {
 		return true
 	}
-	isStray := cluster.workloads == 1 && project.workloads >= wholeSystemMin && !cluster.Overlaps(project)
-	return isStray && cluster.Renderers == nil && project.stage <= cluster.stage
+	isStray := kubernetes.workloads == 1 && project.workloads >= wholeSystemMin && !kubernetes.Overlaps(project)
+	return isStray && kubernetes.Renderers == nil && project.stage <= kubernetes.stage
 }
 
 // Named describes the files that the user listed explicitly. All files of one form make one description, and
@@ -115,7 +115,7 @@ func Named(files []*File, tree Tree) (found Found) {
 			d.Renderers = append(d.Renderers, p.Renderers...)
 		}
 		if d.Renderers != nil {
-			d.paths = Plain(s.unclaimed(Manifests)...).paths
+			d.importArgs = Plain(s.unclaimed(Manifests)...).importArgs
 		}
 		found.Readable = append(found.Readable, d)
 	}

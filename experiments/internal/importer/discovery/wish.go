@@ -13,8 +13,9 @@ import (
 // its synonym. A stage is the purpose of an environment, ordered Production < Unmarked (no name shows it) < Staging <
 // ... < Test.
 
-// wanted returns the pieces of the requested environment. Matches by name take precedence over matches by stage,
-// so that "qa" does not select "uat" as well. It returns nil for production, which is preferred anyway.
+// wanted returns the pieces of the requested environment. Matches by name take precedence over matches by stage, so
+// that "qa" does not also select "uat", which has the same stage. It returns nil for production, which is preferred
+// anyway.
 func (s *survey) wanted(all []piece) map[*Description]bool {
 	if s.environment == "" || environments.Means(s.environment, "production") {
 		return nil
@@ -47,7 +48,7 @@ func (s *survey) labels(p piece) (all []string) {
 	if isEmpty := all == nil && p.Renderers == nil; isEmpty || !s.admits(p.stageBelow(s.root)) {
 		return all
 	}
-	rest, _ := relativeTo(s.root, p.at)
+	rest, _ := relativeTo(s.root, p.location)
 	return append(all, strings.FieldsFunc(rest, func(r rune) bool { return r == '/' || r == '.' })...)
 }
 
@@ -62,8 +63,8 @@ func (s *survey) preferredStage() environments.Stage {
 	return cmp.Or(environments.Of(s.environment), environments.Production)
 }
 
-// best joins the leaves of the wanted environment, or else those of production.
-func (s *survey) best(leaves []piece) piece {
+// joinPreferred joins the leaves of the wanted environment, or else those of production.
+func (s *survey) joinPreferred(leaves []piece) piece {
 	if wanted := s.wanted(leaves); len(wanted) > 0 {
 		j := joiner{root: s.root, wanted: wanted, preferredStage: s.preferredStage(), isAsked: true}
 		if joined := j.join(s.root, leaves); s.admits(joined.stage) {

@@ -9,8 +9,8 @@ import (
 // property. Declined marks a 4xx response that is not a failure, Follows a span that its parent does not wait for,
 // and Shared a Zipkin server span with the ID of its client span.
 
-// unknown is the service of a span that names none.
-const unknown = "unknown"
+// unknownService is the service of a span that names none.
+const unknownService = "unknown"
 
 // resource is a resource of OTLP, or a process of Jaeger.
 type resource struct {
@@ -48,19 +48,19 @@ func (r *reader) add(d *draft) {
 	d.normalizeLibraryTags()
 	self, ok := d.ref()
 	parent, parentOK := decodeSpanID(d.text[parentID])
-	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[shared] == "true", Sampled: d.samplingProbability()}
+	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[zipkinShared] == "true", Sampled: d.samplingProbability()}
 	isMalformed := !ok || !parentOK || r.hasWrongType
 	if isMalformed || !span.applyReferences(d.links) {
-		r.unusable++
+		r.malformedSpans++
 		return
 	}
 	if span.Start, span.End = nanoseconds(d.text[startNanos], d.text[endNanos]); span.End == 0 {
 		span.Start, span.End = microseconds(d.text[startMicros], d.text[duration])
 	}
-	span.Operation, span.Batch = r.set.operation(d.operation()), uint16(min(parseCount(d.text[batch]), batchMax))
+	span.Operation, span.Batch = r.set.operation(d.operation()), uint16(min(parseCount(d.text[batchSize]), batchMax))
 	span.Failed, span.TimedOut = d.outcome(span.Operation.Kind)
 	span.Declined = !span.Failed && parseCount(d.text[httpStatus])/100 == 4
-	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.hints.intern(processHint{printablePrefix(d.text[processKey]), d.process()})})
+	r.waiting = append(r.waiting, waitingSpan{r.set.count, r.hints.intern(processHint{printablePrefix(d.text[jaegerProcessKey]), d.process()})})
 	r.set.add(span)
 	r.err = r.set.checkLimits()
 	r.limit(len(r.hints), ProcessesMax, "instances of services")
@@ -92,7 +92,7 @@ func (r *reader) assignProcesses(first int, resourceOf func(key string) resource
 	for _, w := range r.waiting[first:] {
 		from, span := resourceOf(w.hint.key), r.set.at(w.index)
 		p := from.filledFrom(w.hint.Process).filledFrom(Process{Instance: from.host})
-		if p.IsUnnamed() {
+		if p.IsUnnamed() { // prefer the Kubernetes workload's name to a tracer's default
 			p.Service = cmp.Or(p.Workload, p.Service)
 		}
 		span.Process = r.set.processes.intern(p)
@@ -107,10 +107,10 @@ func (r *reader) assignProcesses(first int, resourceOf func(key string) resource
 
 // filledFrom returns p with its empty fields filled from q.
 func (p Process) filledFrom(q Process) Process {
-	if p.Service == unknown {
+	if p.Service == unknownService {
 		p.Service = ""
 	}
-	return Process{cmp.Or(p.Service, q.Service, unknown), cmp.Or(p.Namespace, q.Namespace),
+	return Process{cmp.Or(p.Service, q.Service, unknownService), cmp.Or(p.Namespace, q.Namespace),
 		cmp.Or(p.Workload, q.Workload), cmp.Or(p.Instance, q.Instance), cmp.Or(p.Host, q.Host), cmp.Or(p.Zone, q.Zone), p.Simulated || q.Simulated,
 		cmp.Or(p.Environment, q.Environment)}
 }

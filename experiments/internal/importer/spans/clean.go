@@ -12,9 +12,9 @@ import (
 // send, or NoStep if it is not about messaging.
 
 const (
-	anyID    = "{id}"
-	textMax  = 160 // bytes of any field
-	stepsMax = 9   // how often Operation.shorten can shorten names further
+	anyID          = "{id}"
+	textMax        = 160 // bytes of any field
+	shorteningsMax = 9   // how often Operation.shorten can shorten names further
 )
 
 // verbs holds the first words of SQL statements and of Redis, memcached and MongoDB commands.
@@ -255,7 +255,7 @@ func isIdentifier(token string, declared bool) bool {
 // each further step keeps one segment fewer. Routes are the most informative, so they keep four more segments.
 func (o Operation) shorten(step int) Operation {
 	if step > 0 {
-		parts := stepsMax - step
+		parts := shorteningsMax - step
 		o.Name, o.Path, o.Route = cutAfter(o.Name, parts-4), cutAfter(o.Path, parts-4), cutAfter(o.Route, parts)
 	}
 	return o

@@ -44,7 +44,7 @@ func OneEnvironment(all []Span, wanted string) (Environment, error) {
 	}
 	names, wanted := byPreference(counts), environmentName(wanted)
 	if wanted != "" && counts[wanted] == 0 {
-		return Environment{}, fmt.Errorf("no trace belongs to environment %q: the spans name %s", wanted, words.Some(words.Quoted(names), notesMax))
+		return Environment{}, fmt.Errorf("no trace belongs to environment %q: the spans name %s", wanted, words.Some(words.Quoted(names), listedMax))
 	}
 	taken := cmp.Or(wanted, names[0])
 	if len(names) == 1 {
@@ -57,9 +57,9 @@ func OneEnvironment(all []Span, wanted string) (Environment, error) {
 		}
 	}
 	others := slices.DeleteFunc(names, func(name string) bool { return name == taken })
-	note := fmt.Sprintf("Imported only the traces of environment %q, not those of %s. Choose another with --environment NAME.", taken, words.Some(words.Quoted(others), notesMax))
+	note := fmt.Sprintf("Imported only the traces of environment %q, not those of %s. Choose another with --environment NAME.", taken, words.Some(words.Quoted(others), listedMax))
 	if lost := servicesLost(labelled, kept); len(lost) > 0 {
-		note += " That excludes " + words.Some(words.Quoted(lost), notesMax) + "."
+		note += " That excludes " + words.Some(words.Quoted(lost), listedMax) + "."
 	}
 	return Environment{taken, kept, []string{note}}, nil
 }
@@ -85,8 +85,8 @@ func environmentOf(trace []Span, labelled map[string]bool) string {
 	return ""
 }
 
-// byPreference sorts environment names by stage, production first, and then by their number of traces. Staging and
-// all less preferred stages rank equally.
+// byPreference sorts environment names by stage (production, unrecognized names, staging, development and so on), and
+// then by their number of traces. Staging and all less preferred stages rank equally.
 func byPreference(traces map[string]int) []string {
 	ranks := map[string]environments.Stage{}
 	for name := range traces {

@@ -21,10 +21,10 @@ const (
 	endNanos
 	startMicros
 	duration
-	shared
-	processKey
-	address
-	address6
+	zipkinShared
+	jaegerProcessKey
+	localIPv4
+	localIPv6
 	spanName
 	spanKind
 	statusCode
@@ -41,7 +41,7 @@ const (
 	peerService
 	peerHost
 	serverHost
-	upstream
+	envoyUpstreamCluster
 	component
 	envoyFlags
 	dbSystem
@@ -50,20 +50,20 @@ const (
 	broker
 	topic
 	kafkaTopic
-	temporary
-	batch
-	step
+	isTemporaryTopic
+	batchSize
+	messagingOperation
 	traceState
 	samplerType
 	samplerParam
-	sampleRate
+	sampledOneIn
 	service
 	namespace
 	workload
 	instance
 	envoyNode
 	zone
-	seed
+	simulationSeed
 	nodeName
 	hostName
 	processID
@@ -82,46 +82,46 @@ const (
 
 // conventions lists the attributes that give each fact. The first that a span has counts.
 var conventions = [factCount]string{
-	spanKind:     "span.kind",
-	statusCode:   "otel.status_code status.code",
-	statusText:   "otel.status_description status.message error.message",
-	errorTag:     "error",
-	errorType:    "error.type error.kind",
-	httpMethod:   "http.request.method http.method",
-	httpRoute:    "http.route url.template",
-	httpPath:     "url.path http.target http.path http.uri",
-	httpURL:      "url.full http.url",
-	httpStatus:   "http.response.status_code http.status_code",
-	rpcMethod:    "rpc.method grpc.method grpc.path",
-	rpcStatus:    "rpc.grpc.status_code rpc.response.status_code grpc.status_code rpc.connect_rpc.error_code",
-	peerService:  "service.peer.name peer.service",
-	peerHost:     "net.peer.name peer.hostname",
-	serverHost:   "server.address http.host",
-	upstream:     "upstream_cluster.name upstream_cluster",
-	component:    "component",
-	envoyFlags:   "response_flags",
-	dbSystem:     "db.system.name db.system db.type",
-	dbVerb:       "db.operation.name db.operation",
-	dbStatement:  "db.query.text db.statement sql.query jdbc.query[0]",
-	broker:       "messaging.system",
-	topic:        "messaging.destination.template messaging.destination.name messaging.destination messaging.source.name message_bus.destination",
-	kafkaTopic:   "kafka.topic",
-	temporary:    "messaging.destination.temporary messaging.temp_destination messaging.destination.anonymous",
-	batch:        "messaging.batch.message_count",
-	step:         "messaging.operation.type messaging.operation messaging.operation.name",
-	traceState:   "w3c.tracestate",
-	samplerType:  "sampler.type",
-	samplerParam: "sampler.param",
-	sampleRate:   "SampleRate sampleRate",
-	service:      "service.name",
-	namespace:    "k8s.namespace.name istio.namespace service.namespace",
-	workload:     "k8s.deployment.name k8s.statefulset.name k8s.daemonset.name",
+	spanKind:             "span.kind",
+	statusCode:           "otel.status_code status.code",
+	statusText:           "otel.status_description status.message error.message",
+	errorTag:             "error",
+	errorType:            "error.type error.kind",
+	httpMethod:           "http.request.method http.method",
+	httpRoute:            "http.route url.template",
+	httpPath:             "url.path http.target http.path http.uri",
+	httpURL:              "url.full http.url",
+	httpStatus:           "http.response.status_code http.status_code",
+	rpcMethod:            "rpc.method grpc.method grpc.path",
+	rpcStatus:            "rpc.grpc.status_code rpc.response.status_code grpc.status_code rpc.connect_rpc.error_code",
+	peerService:          "service.peer.name peer.service",
+	peerHost:             "net.peer.name peer.hostname",
+	serverHost:           "server.address http.host",
+	envoyUpstreamCluster: "upstream_cluster.name upstream_cluster",
+	component:            "component",
+	envoyFlags:           "response_flags",
+	dbSystem:             "db.system.name db.system db.type",
+	dbVerb:               "db.operation.name db.operation",
+	dbStatement:          "db.query.text db.statement sql.query jdbc.query[0]",
+	broker:               "messaging.system",
+	topic:                "messaging.destination.template messaging.destination.name messaging.destination messaging.source.name message_bus.destination",
+	kafkaTopic:           "kafka.topic",
+	isTemporaryTopic:     "messaging.destination.temporary messaging.temp_destination messaging.destination.anonymous",
+	batchSize:            "messaging.batch.message_count",
+	messagingOperation:   "messaging.operation.type messaging.operation messaging.operation.name",
+	traceState:           "w3c.tracestate",
+	samplerType:          "sampler.type",
+	samplerParam:         "sampler.param",
+	sampledOneIn:         "SampleRate sampleRate",
+	service:              "service.name",
+	namespace:            "k8s.namespace.name istio.namespace service.namespace",
+	workload:             "k8s.deployment.name k8s.statefulset.name k8s.daemonset.name",
 	// The pod comes first, because each worker and each restart within it may have a new instance id.
-	instance:  "k8s.pod.name service.instance.id container.id",
-	envoyNode: "node_id",
-	zone:      "cloud.availability_zone",
-	nodeName:  "k8s.node.name",
-	seed:      "nines.seed",
+	instance:       "k8s.pod.name service.instance.id container.id",
+	envoyNode:      "node_id",
+	zone:           "cloud.availability_zone",
+	nodeName:       "k8s.node.name",
+	simulationSeed: "nines.seed",
 	// Jaeger's client-uuid is the last resort, because it is new for each tracer within a process.
 	hostName:  "host.name hostname ip client-uuid",
 	processID: "process.pid",
@@ -179,7 +179,7 @@ func (f *facts) isProxy() bool { return f.text[component] == "proxy" }
 // a span that attribute may refer to the peer. The host name of a pod is not used as its machine either.
 func (f *facts) process() Process {
 	p := Process{Service: printablePrefix(f.text[service]), Namespace: printablePrefix(f.text[namespace]), Workload: printablePrefix(f.text[workload]), Instance: printablePrefix(f.text[instance])}
-	p.Zone, p.Simulated = printablePrefix(f.text[zone]), f.text[seed] != ""
+	p.Zone, p.Simulated = printablePrefix(f.text[zone]), f.text[simulationSeed] != ""
 	p.Environment = environmentName(f.text[environment])
 	isPod := f.rank[instance] == 1 || f.text[envoyNode] != "" // rank 1 is k8s.pod.name
 	namesProcess := p.Instance != "" || f.text[processID] != ""
@@ -191,7 +191,7 @@ func (f *facts) process() Process {
 		pod, _, _ := strings.Cut(strings.Split(f.text[envoyNode], "~")[2], ".")
 		p.Instance = printablePrefix(pod)
 	}
-	p.Instance = cmp.Or(p.Instance, printablePrefix(f.text[address]), printablePrefix(f.text[address6]))
+	p.Instance = cmp.Or(p.Instance, printablePrefix(f.text[localIPv4]), printablePrefix(f.text[localIPv6]))
 	return p
 }
 

@@ -12,10 +12,10 @@ import (
 // The keys of all formats are in one table, because they do not conflict. A key with a scalar value
 // maps to a fact. A key with a nested value maps to one of these constants, which say what it contains.
 const (
-	holdsMore fact = factCount + iota
+	holdsWrapped fact = factCount + iota // a generic envelope, such as "data", that may contain spans
 	holdsTraces
 	holdsSpans
-	holdsSignal
+	holdsOtherTelemetry
 	holdsResource
 	holdsProcesses
 	holdsAttributes
@@ -27,41 +27,41 @@ const (
 )
 
 var fields = indexByWord(map[fact]string{
-	traceID:     "traceId traceID trace_id",
-	spanID:      "spanId spanID span_id",
-	zipkinID:    "id",
-	parentID:    "parentSpanId parentSpanID parent_span_id parentId",
-	refType:     "refType",
-	spanName:    "name operationName",
-	spanKind:    "kind",
-	startNanos:  "startTimeUnixNano start_time_unix_nano",
-	endNanos:    "endTimeUnixNano end_time_unix_nano",
-	startMicros: "startTime timestamp",
-	duration:    "duration",
-	shared:      "shared",
-	traceState:  "traceState trace_state",
-	processKey:  "processID processId",
-	service:     "serviceName",
+	traceID:          "traceId traceID trace_id",
+	spanID:           "spanId spanID span_id",
+	zipkinID:         "id",
+	parentID:         "parentSpanId parentSpanID parent_span_id parentId",
+	refType:          "refType",
+	spanName:         "name operationName",
+	spanKind:         "kind",
+	startNanos:       "startTimeUnixNano start_time_unix_nano",
+	endNanos:         "endTimeUnixNano end_time_unix_nano",
+	startMicros:      "startTime timestamp",
+	duration:         "duration",
+	zipkinShared:     "shared",
+	traceState:       "traceState trace_state",
+	jaegerProcessKey: "processID processId",
+	service:          "serviceName",
 
-	holdsMore:        "data result trace traces",
-	holdsTraces:      "resourceSpans resource_spans batches scopeSpans scope_spans instrumentationLibrarySpans instrumentation_library_spans",
-	holdsSpans:       "spans",
-	holdsSignal:      "resourceLogs resource_logs resourceMetrics resource_metrics resourceProfiles resource_profiles",
-	holdsResource:    "resource process",
-	holdsProcesses:   "processes",
-	holdsAttributes:  "attributes tags",
-	holdsLinks:       "links references",
-	holdsStatus:      "status",
-	holdsLocal:       "localEndpoint",
-	holdsRemote:      "remoteEndpoint",
-	holdsAnnotations: "annotations binaryAnnotations",
+	holdsWrapped:        "data result trace traces",
+	holdsTraces:         "resourceSpans resource_spans batches scopeSpans scope_spans instrumentationLibrarySpans instrumentation_library_spans",
+	holdsSpans:          "spans",
+	holdsOtherTelemetry: "resourceLogs resource_logs resourceMetrics resource_metrics resourceProfiles resource_profiles",
+	holdsResource:       "resource process",
+	holdsProcesses:      "processes",
+	holdsAttributes:     "attributes tags",
+	holdsLinks:          "links references",
+	holdsStatus:         "status",
+	holdsLocal:          "localEndpoint",
+	holdsRemote:         "remoteEndpoint",
+	holdsAnnotations:    "annotations binaryAnnotations",
 })
 
 // parts has the keys of the small objects within a span. Only some spans of an instance give
 // its port, so the port cannot tell instances apart.
 var parts = map[fact]map[string]fact{
 	holdsStatus: {"code": statusCode, "message": statusText},
-	holdsLocal:  {"serviceName": service, "ipv4": address, "ipv6": address6},
+	holdsLocal:  {"serviceName": service, "ipv4": localIPv4, "ipv6": localIPv6},
 	holdsRemote: {"serviceName": peerService},
 }
 
@@ -96,7 +96,7 @@ func (r *reader) value(inSpans bool) {
 		r.object(inSpans)
 	default:
 		if r.scalar() != nil && inSpans {
-			r.unusable++
+			r.malformedSpans++
 		}
 	}
 }
@@ -139,10 +139,10 @@ func (r *reader) field(d *draft, which fact) {
 	case holdsTraces:
 		r.traceMarkers++
 		fallthrough
-	case holdsMore, holdsSpans:
-		d.holdsSpans = d.holdsSpans || which != holdsMore
+	case holdsWrapped, holdsSpans:
+		d.holdsSpans = d.holdsSpans || which != holdsWrapped
 		r.value(which == holdsSpans)
-	case holdsSignal:
+	case holdsOtherTelemetry:
 		r.nonTraceGroups++
 		r.scalar()
 	case holdsResource:
@@ -216,7 +216,7 @@ func (r *reader) attributes(f *facts) {
 		r.entries(func() {
 			a := key(&r.scanner, attributeNames)
 			value := r.scalar()
-			if a.fact == errorTag && len(value) == 0 {
+			if a.fact == errorTag && len(value) == 0 { // in Zipkin, the presence of the tag marks a failure
 				value = []byte("true")
 			}
 			f.setIfPreferred(a, value)

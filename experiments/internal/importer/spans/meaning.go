@@ -59,8 +59,8 @@ func (f *facts) peer(kind Kind, urlHost string) string {
 	}
 	names := []string{f.text[peerService], f.text[peerHost]}
 	if kind >= Client || f.text[dbSystem] != "" {
-		cluster := f.text[upstream] // Istio's is outbound|port|subset|host
-		if cluster == "-" || strings.Contains(cluster, "PassthroughCluster") || cluster == "BlackHoleCluster" {
+		cluster := f.text[envoyUpstreamCluster]                                                                 // Istio's is outbound|port|subset|host
+		if cluster == "-" || strings.Contains(cluster, "PassthroughCluster") || cluster == "BlackHoleCluster" { // placeholders for no or an unknown destination
 			cluster = ""
 		}
 		names = []string{names[0], cluster[strings.LastIndexByte(cluster, '|')+1:], names[1], f.text[serverHost], urlHost}
@@ -88,12 +88,12 @@ func (f *facts) message(o *Operation) {
 	if !isMessaging {
 		return
 	}
-	if f.lower(temporary) != "true" && !strings.HasPrefix(name, "amq.gen-") {
+	if f.lower(isTemporaryTopic) != "true" && !strings.HasPrefix(name, "amq.gen-") { // RabbitMQ's prefix for generated queue names
 		o.Topic = cleanName(name)
 	}
 	// Older tracers give the step only as the first or the last word of the name.
 	named := f.lower(spanName)
-	o.Step = cmp.Or(steps[f.lower(step)], steps[named[strings.LastIndexByte(named, ' ')+1:]], steps[firstWord(named)])
+	o.Step = cmp.Or(steps[f.lower(messagingOperation)], steps[named[strings.LastIndexByte(named, ' ')+1:]], steps[firstWord(named)])
 	switch {
 	case o.Kind == Producer:
 		o.Step = Send
@@ -164,7 +164,7 @@ func (f *facts) samplingProbability() float32 {
 	if p == 0 && f.text[samplerType] == "probabilistic" {
 		p, _ = strconv.ParseFloat(f.text[samplerParam], 64)
 	}
-	if rate := parseCount(f.text[sampleRate]); p == 0 && rate > 0 {
+	if rate := parseCount(f.text[sampledOneIn]); p == 0 && rate > 0 {
 		p = 1 / float64(rate)
 	}
 	if p == 0 && f.text[samplerType] == "const" { // it keeps all traces or none

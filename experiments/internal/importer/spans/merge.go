@@ -50,16 +50,17 @@ func markShared(same []Span) {
 // belongsTo tells whether nothing in a part contradicts a span with the same ID.
 func (part Span) belongsTo(whole Span) bool {
 	p, w := part.Process, whole.Process
-	onlyTags := p.Service == unknown && w.Service != unknown && part.Operation.Kind == Unspecified && part.Start == part.End // its time is when they were added
+	onlyTags := p.Service == unknownService && w.Service != unknownService && part.Operation.Kind == Unspecified && part.Start == part.End // its time is when they were added
 	return (whole.Shared || !part.Shared) && (onlyTags || agree(part.Start, whole.Start)) &&
 		agree(part.Operation.Kind, whole.Operation.Kind) && agree(p.Instance, w.Instance) &&
-		(p.Service == w.Service || p.Service == unknown || w.Service == unknown)
+		(p.Service == w.Service || p.Service == unknownService || w.Service == unknownService)
 }
 
 // agree tells whether two values are equal, or one is missing.
 func agree[T comparable](a, b T) bool { return cmp.Or(a, b) == cmp.Or(b, a) }
 
-// join fills the missing fields of whole from another part of the same span.
+// join fills the missing fields of whole from another part of the same span. These include the sampling probability
+// (Sampled), the number of messages (Batch) and the messaging action (Step).
 func (s *Set) join(whole *Span, part Span) {
 	whole.Parent, whole.Sampled = cmp.Or(whole.Parent, part.Parent), cmp.Or(whole.Sampled, part.Sampled)
 	if agree(part.Start, whole.Start) {

@@ -10,8 +10,8 @@ import (
 
 const byteOrderMark = "\uFEFF"
 
-// openings lists how a line begins in each JSON Lines format. The scanner uses them to detect a truncated line.
-var openings = []string{`{"resource`, `{"batches"`, `{"data"`, `{"result"`, `{"traceId"`, `[{"traceId"`}
+// documentPrefixes lists how a line begins in each JSON Lines format. The scanner uses them to detect a truncated line.
+var documentPrefixes = []string{`{"resource`, `{"batches"`, `{"data"`, `{"result"`, `{"traceId"`, `[{"traceId"`}
 
 // reader walks through one file.
 type reader struct {
@@ -31,7 +31,7 @@ type reader struct {
 // tally counts what a file holds besides usable spans.
 type tally struct {
 	traceMarkers   int // signs of a trace format, which distinguish an empty export from unrelated JSON
-	unusable       int // malformed spans
+	malformedSpans int
 	nonTraceGroups int // groups of logs, metrics or profiles
 	others         int // documents with none of these
 }
@@ -39,7 +39,7 @@ type tally struct {
 // Read adds the spans of a file, which holds one or more documents of JSON in UTF-8.
 // A damaged line among others is left out, and named in the notes. After an error, no span was added.
 func (s *Set) Read(name string, in io.Reader) error {
-	for _, span := range s.all {
+	for _, span := range s.all { // take back the spans that an earlier call of Spans merged and sorted
 		s.add(span)
 	}
 	s.all = nil
@@ -55,7 +55,7 @@ func (s *Set) Read(name string, in io.Reader) error {
 	} else {
 		notes = noteCount(notes, r.damaged, "skipped %s: "+strings.Join(r.skipped, ", "), "damaged line")
 	}
-	notes = noteCount(notes, r.unusable, "skipped %s without usable ids or with fields of the wrong type", "span")
+	notes = noteCount(notes, r.malformedSpans, "skipped %s without usable ids or with fields of the wrong type", "span")
 	notes = noteCount(notes, r.nonTraceGroups, "skipped %s of logs, metrics or profiles", "group")
 	notes = noteCount(notes, r.others, "skipped %s without spans", "JSON value")
 	if len(notes) == 0 && s.count == before {
@@ -81,32 +81,32 @@ func (r *reader) file() error {
 		if r.document(); r.err == nil {
 			continue
 		}
-		if r.inErr != nil && r.inErr != io.EOF {
-			r.err = r.inErr
+		if r.readErr != nil && r.readErr != io.EOF {
+			r.err = r.readErr
 		}
 		err := fmt.Errorf("line %d: %w", r.line, r.err)
 		// Skipping a document of many lines could hide most of the file.
 		_, isSyntaxError := r.err.(syntaxError)
-		isMultiline := r.line > first && (r.opening == "" || r.set.count == before)
+		isMultiline := r.line > first && (r.documentPrefix == "" || r.set.count == before)
 		if !isSyntaxError || isMultiline {
 			return err
 		}
 		r.skipToNextDocument()
 		r.damage, r.damaged = cmp.Or(r.damage, err), r.damaged+r.line-first+1
-		for ; first <= r.line && len(r.skipped) < notesMax; first++ {
+		for ; first <= r.line && len(r.skipped) < listedMax; first++ {
 			r.skipped = append(r.skipped, fmt.Sprint(first))
 		}
-		if r.damaged > notesMax {
-			r.skipped = append(r.skipped[:notesMax], "…")
+		if r.damaged > listedMax {
+			r.skipped = append(r.skipped[:listedMax], "…")
 		}
 	}
 	switch {
-	case r.inErr != io.EOF:
-		return r.inErr
+	case r.readErr != io.EOF:
+		return r.readErr
 	case r.set.count > before:
 	case r.damage != nil:
 		return r.damage
-	case r.unusable > 0:
+	case r.malformedSpans > 0:
 		return errors.New("no span has a usable trace id and span id, and fields of the right types")
 	case r.traceMarkers == 0 && r.nonTraceGroups > 0:
 		return fmt.Errorf("%w: it holds only logs, metrics or profiles", ErrNoTraces)
@@ -120,10 +120,10 @@ func (r *reader) file() error {
 // added.
 func (r *reader) document() {
 	count, before := r.set.count, r.tally
-	r.opening = ""
-	for _, opening := range openings {
-		if r.hasPrefix(opening) {
-			r.opening = opening
+	r.documentPrefix = ""
+	for _, prefix := range documentPrefixes {
+		if r.hasPrefix(prefix) {
+			r.documentPrefix = prefix
 		}
 	}
 	const underSpansKey = false

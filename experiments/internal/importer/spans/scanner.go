@@ -20,30 +20,30 @@ var nonFinite = map[string]bool{"NaN": true, "Infinity": true, "-Infinity": true
 // scanner reads JSON in one pass. A json.Decoder scans each span twice, and with it reading took
 // more than twice the time of plain decoding. After an error, all methods return at once.
 type scanner struct {
-	in         io.Reader
-	inErr      error // why no more input comes
-	buffer     []byte
-	at         int    // the read position in buffer
-	before     int64  // bytes before the buffer
-	lineBreaks int    // line ends so far
-	begin      int64  // the input offset at which the current line starts
-	line       int    // of the last byte that was taken, from 1
-	depth      int    // the number of open lists and objects
-	opening    string // the element of openings with which the document starts, or ""
-	err        error
+	in             io.Reader
+	readErr        error // why no more input comes
+	buffer         []byte
+	at             int    // the read position in buffer
+	before         int64  // bytes before the buffer
+	lineBreaks     int    // line ends so far
+	begin          int64  // the input offset at which the current line starts
+	line           int    // of the last byte that was taken, from 1
+	depth          int    // the number of open lists and objects
+	documentPrefix string // how the document starts, such as {"traceId", if that marks a JSON Lines format; or ""
+	err            error
 }
 
 // ensureBuffered reads until size unread bytes are buffered, and reports whether they are. It may move the buffered
 // bytes, which invalidates slices of the buffer.
 func (s *scanner) ensureBuffered(size int) bool {
-	for len(s.buffer)-s.at < size && s.inErr == nil {
+	for len(s.buffer)-s.at < size && s.readErr == nil {
 		rest := s.buffer[:copy(s.buffer, s.buffer[s.at:])]
 		s.buffer, s.before, s.at = slices.Grow(rest, 16<<10), s.before+int64(s.at), 0
 		n, err := s.in.Read(s.buffer[len(s.buffer):cap(s.buffer)])
-		if s.buffer, s.inErr = s.buffer[:len(s.buffer)+n], err; s.before > BytesMax {
-			s.inErr = fmt.Errorf("%w: more than %d GiB", ErrLimit, BytesMax>>30)
+		if s.buffer, s.readErr = s.buffer[:len(s.buffer)+n], err; s.before > BytesMax {
+			s.readErr = fmt.Errorf("%w: more than %d GiB", ErrLimit, BytesMax>>30)
 		} else if size > ValueBytesMax {
-			s.inErr = fmt.Errorf("%w: one value has more than %d MiB", ErrLimit, ValueBytesMax>>20)
+			s.readErr = fmt.Errorf("%w: one value has more than %d MiB", ErrLimit, ValueBytesMax>>20)
 		}
 	}
 	return len(s.buffer)-s.at >= size
@@ -68,7 +68,8 @@ func (s *scanner) peek() byte {
 		case '\n':
 			s.at, s.lineBreaks, s.begin = s.at+1, s.lineBreaks+1, s.before+int64(s.at)+1
 			// A line that was cut off where a value is due must not take the next line for that value.
-			startsNextDocument := s.depth > 0 && s.opening != "" && s.hasPrefix(s.opening) && !s.hasPrefix(`{"resource"`)
+			// The exact key "resource" occurs inside an OTLP document, unlike "resourceSpans", which starts one.
+			startsNextDocument := s.depth > 0 && s.documentPrefix != "" && s.hasPrefix(s.documentPrefix) && !s.hasPrefix(`{"resource"`)
 			if startsNextDocument {
 				s.err = errTruncated
 			}

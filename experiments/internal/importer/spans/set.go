@@ -32,7 +32,7 @@ var (
 
 const (
 	blockSize = 4096
-	notesMax  = 10
+	listedMax = 10
 )
 
 // Set collects the spans of any number of files. The zero value is ready to use.
@@ -80,7 +80,7 @@ func (s *Set) operation(o Operation) *Operation { return s.operations.intern(o.s
 // their names. It shortens all of them, because sparing the earlier ones would make the result depend on span
 // order.
 func (s *Set) checkLimits() error {
-	for len(s.operations) > OperationsMax && s.shortened < stepsMax {
+	for len(s.operations) > OperationsMax && s.shortened < shorteningsMax {
 		old, shorter := s.operations, map[*Operation]*Operation{}
 		s.operations, s.shortened = nil, s.shortened+1
 		for o, pointer := range old {
@@ -112,15 +112,15 @@ func (s *Set) Spans() (all []Span, notes []string) {
 		s.gather()
 	}
 	notes = slices.Compact(slices.Sorted(slices.Values(s.notes)))
-	if more := len(notes) - notesMax; more > 1 {
-		notes = append(notes[:notesMax], fmt.Sprintf("%d more notes like these are not shown", more))
+	if more := len(notes) - listedMax; more > 1 {
+		notes = append(notes[:listedMax], fmt.Sprintf("%d more notes like these are not shown", more))
 	}
 	timeless, clashes := 0, 0
 	for i, span := range s.all {
 		if span.End == 0 {
 			timeless++
 		}
-		if i > 0 && sameID(&span, &s.all[i-1]) && span.Shared == s.all[i-1].Shared {
+		if i > 0 && sameID(&span, &s.all[i-1]) && span.Shared == s.all[i-1].Shared { // in Zipkin, a Shared server span rightly has its client's ID
 			clashes++
 		}
 	}

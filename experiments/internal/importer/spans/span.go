@@ -46,7 +46,7 @@ type Process struct {
 
 // IsUnnamed tells whether the service has no name but the default, which different programs may share.
 func (p Process) IsUnnamed() bool {
-	return p.Service == unknown || strings.HasPrefix(p.Service, "unknown_service")
+	return p.Service == unknownService || strings.HasPrefix(p.Service, "unknown_service")
 }
 
 // Kind is the role of a span in a call.
