@@ -37,7 +37,7 @@ The history can come from any store, real or simulated.
 
 The format is detected automatically: nines' own text format with one operation
 per line, Jepsen's output (jepsen.log, history.txt, history.edn), the output of
-nines trace --json, or witnesses.csv from a results folder. Use - for standard
+nines trace --json, or witnesses.csv (the counterexamples) from a results folder. Use - for standard
 input.
 
 Reads, writes, appends and compare-and-set operations are checked separately for

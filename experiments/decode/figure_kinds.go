@@ -37,7 +37,7 @@ func FigureKinds() []FigureKind {
 				"Values are aggregated in time buckets, whose length is set by `bucket`."},
 		{Name: experiments.FigureCurve, keys: []string{"x", "y", "by"}, by: []string{"variant"},
 			Example: "{x: faults.cut.for, y: yield, by: variant}",
-			Doc: "A measure against an axis of the study, with confidence intervals. There is one line for each variant, or for each value of " +
+			Doc: "A measure against an axis of the study (a setting that is swept), with confidence intervals. There is one line for each variant, or for each value of " +
 				"another axis. An axis value that is a distribution is plotted at its mean. If two means are equal or one is infinite, the " +
 				"values are spaced evenly, as categories. The x axis is logarithmic for values that grow by factors, such as 1, 2, 4 and 8. " +
 				"The y axis is logarithmic for times between failures, and for values that differ by a factor of 100. It is never " +
@@ -73,12 +73,12 @@ func FigureKinds() []FigureKind {
 			Doc:     "Measures side by side, with their confidence intervals."},
 		{Name: experiments.FigureTasks, needs: needTasks, keys: []string{"y"}, by: []string{"variant"},
 			Example: "{kind: tasks, y: makespan(jobs)}",
-			Doc: "The tasks behind a measure over the time of the first run, with a row for each machine and a colour for each phase. " +
+			Doc: "The tasks of a MapReduce job over the time of the first run, with a row for each machine and a colour for each phase. " +
 				"Speculative (backup) attempts and wasted attempts are marked. The variants are stacked, on one time axis. For a large " +
 				"cluster, it shows the machines whose tasks ended last and an even sample of the others."},
 		{Name: experiments.FigureRoutes, needs: needHauls, keys: []string{"y"}, by: []string{"variant"},
 			Example: "{kind: routes, y: \"moved(jobs, input)\"}",
-			Doc: "Where the bytes behind a measure went in the first run. Ribbons lead from senders to receivers, and their colour " +
+			Doc: "Where the bytes that a MapReduce job transferred went in the first run. Ribbons lead from senders to receivers, and their colour " +
 				"tells whether the bytes stayed on their machine, stayed at their site, or went to another site. The variants are " +
 				"stacked, on one scale. In a large cluster, the machines of a site are drawn as one."},
 	}

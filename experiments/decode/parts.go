@@ -34,7 +34,7 @@ func Parts() []Part {
 		{"scenario", "a file of its own", "A scenario is one YAML file. It describes the sites, the systems that run there, the workloads that call them, the faults, what is measured, and the expected results.",
 			"title: Three machines", new(parts).Params()},
 		{"conclusion", "the scenario", "A summary of the result, in a sentence or two, which is printed first. A measure in braces is replaced by its value. If there are variants, write the name of a variant before the measure, as in {abd: " +
-			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure is printed.",
+			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure (the main one, set by `measure.primary`) is printed.",
 			`conclusion: "{yield(users)} of the requests succeeded in time."`, nil},
 		{"links", "the scenario", "The network between machines. A link that is written as just a distribution has that one-way latency. The key `A/B` is the link between the sites or zones A and B, in both directions. It may have several paths, in order of " +
 			"preference, as in `A/B: {paths: {north: 1ms, south: 3ms}}`. By default, latencies vary at random. With a constant latency no message would overtake another, which would hide many consistency bugs.",
@@ -42,13 +42,13 @@ func Parts() []Part {
 			append(d.linksTable(s, new(regions)), d.linkTable(new(network.Link))...)},
 		{"clocks", "the scenario", "The clock skew and drift of the machines, drawn once for each machine. By default, all clocks are exact.",
 			`clocks: {offset: "normal(0, 10ms)", drift: "normal(0, 50)"}`, d.clocksTable(s)},
-		{"load", "the scenario", "A workload is a group of clients. It sets where they are, which system they call, which operations they send, and how often. Every workload needs exactly one of `open`, `closed`, `script` and `schedule`.",
+		{"load", "the scenario", "A workload is a group of clients. It sets where they are, which system they call, which operations they send, and how often. Every workload needs exactly one of `open` (open loop), `closed` (closed loop), `script` (a list of operations) and `schedule` (interleaved transactions).",
 			"load: {users: {at: A, calls: store, open: 80/s, deadline: 1s, reads: 70%, keys: uniform(100)}}", load.Params()},
 		{"open", "a workload", "An open-loop workload. Operations arrive whether or not earlier ones have completed, as from many independent users. Only " +
 			"for such a workload does availability (`yield`) show how much of the demand was served.",
 			"load: {users: {calls: store, open: 60/s, arrivals: poisson, users: 100}}", load.openTable()},
 		{"daily", "the key `open` of a workload", "An arrival rate that varies over time. It needs exactly one of `trough` (a daily wave), `rates` (a list) and `file` (recorded traffic). Each rate holds until the next, and the curve repeats. A whole day has too " +
-			"many operations for most runs: compress it with `period`, or simulate a part of it with `start`. Surges multiply the curve. nines year begins each simulated incident at a random time of day.",
+			"many operations for most runs: compress it with `period`, or simulate a part of it with `start`. Surges (temporary traffic spikes) multiply the curve. nines year begins each simulated incident at a random time of day.",
 			"load: {users: {calls: store, open: {peak: 60/s, trough: 10/s, period: 10s}}}", new(varying).Params()},
 		{"surge", "an open-loop workload", "A surge multiplies the arrival rate for a while. If surges overlap, their factors are multiplied. With `times: 0`, no operations arrive. A measure " +
 			"can be restricted to the time before, during or after surges, as with faults: yield(users, during surge).",
@@ -74,7 +74,7 @@ func Parts() []Part {
 		{"reference", "the scenario", "The value that a book, a paper, another program or a formula gives for a measure. Write one list, or one list for each variant. The reference value is printed beside the " +
 			"simulated value. The two agree if the whole confidence interval lies within the tolerance. nines explain formulas describes how to write a formula.",
 			`reference: [{measure: yield(users), expected: 97.2%, tolerance: 0.5%, source: a book}, {measure: yield(users), formula: "majority(3, 90%)", relative: 1%}]`, new(reference).Params()},
-		{"mutant", "the scenario", "Deliberate errors that the expected values under `reference` must detect, as in mutation testing. Write them like variants, with names that you choose. Each mutant changes the simulation, but " +
+		{"mutant", "the scenario", "Deliberate errors that the expected values under `reference` must detect, as in mutation testing. Write them like variants (sets of changes to the scenario), with names that you choose. Each mutant changes the simulation, but " +
 			"not the expected values. A reference that still agrees under every mutant proves nothing. Only nines validate --mutants runs them.",
 			`mutant: {half-the-rate: {load.users.open: 10/s}}`, nil},
 		{"figures", "the scenario", "A list of the figures to draw. Without it, nines draws its default figures. Some keys apply only to some kinds of figure.",

@@ -16,7 +16,7 @@ func machineFaults() []*experiments.FaultKind {
 			Example: "{kill: A1, at: 10s, for: 5s}",
 			Doc: "The process is killed, but its machine stays up. Memory is lost; the disk keeps what was synced. Callers notice at " +
 				"once, because connections are refused. The process restarts when the fault ends, unless something else restarts it: the " +
-				"kubelet for a deployed service, or the supervisor for a system with the key `supervisor`. For a rolling restart, as in " +
+				"kubelet for a service on Kubernetes (`deploy`), or the supervisor for a system with the key `supervisor`. For a rolling restart, as in " +
 				"planned maintenance, use the target `rolling(SYSTEM)` and the key `every`."},
 		{Name: "crash", Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Crash) },
 			Example: "{crash: A1, at: 10s, for: 5s}",

@@ -25,7 +25,7 @@ func partitions() []*experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
 			Cuts: s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
-			Target: "a list of groups, each a selector or a workload; if a group is a site, the clients there belong to it",
+			Target: "a list of groups, each a selector of machines or a workload; if a group is a site, the clients there belong to it",
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
 	}
@@ -33,7 +33,7 @@ func partitions() []*experiments.FaultKind {
 		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
 			"A network partition: the groups cannot reach each other. Machines in the same group still can. If you "+
 				"name only one group, it is isolated from all other machines. A workload that has no site still reaches "+
-				"both sides, unless it calls a service behind DNS or on shared nodes."),
+				"both sides, unless it calls a service behind DNS or on shared Kubernetes nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
 			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach no machine outside it."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",
@@ -180,7 +180,7 @@ func (d *degradation) Strike(w *experiments.World, _ *experiments.Fault, targets
 func deadPath() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "dead-path", Path: true,
-		Target:  "the name of a path between sites: see links",
+		Target:  "the name of a path between sites, as defined under the scenario's key `links`",
 		Example: "{dead-path: north, at: 10s, for: 20s}",
 		Doc: "A path between sites, such as a cable or a switch, stops working. Messages on it are lost. After some " +
 			"time, messages take the next path that works. The key `links.reroute` sets this time.",

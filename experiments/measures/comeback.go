@@ -26,7 +26,7 @@ func timeToYield() *experiments.Measure {
 		Label:   "PERCENTILE time WHEN until LEVEL of KIND from LOAD succeed",
 		Title:   "PERCENTILE time until LEVEL of KIND succeed",
 		Example: "time-to-yield(left, 90%, after cut)",
-		Doc: "The time from the end of a fault or surge until availability (`yield`) recovers. The value is the mean over all runs, or a percentile. " +
+		Doc: "The time from the end of a fault or traffic surge until availability (`yield`) recovers. The value is the mean over all runs, or a percentile. " +
 			"Availability is measured in steps of length `step` (by default 1s), and has recovered at the first of three consecutive steps that reach `level` (by default 90%). A request belongs to the step in which it was sent; steps without requests are skipped. " +
 			"A run has not recovered if it has no three such steps, or if its last three steps are below `level` without a new fault or surge. " +
 			"Such a run contributes the time observed so far, so the mean is only a lower bound and cannot meet an expectation such as `< 10s`. For a percentile, the run counts as taking longer than was observed (Kaplan and Meier, 1958).",

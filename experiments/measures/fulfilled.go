@@ -16,7 +16,7 @@ func fulfilment() *experiments.Measure {
 		Title:   "completed KIND",
 		Example: "fulfilled(left, writes)",
 		Doc: "The share of requests that were completed, including asynchronous work. A request must succeed within its deadline, and all work that it starts in queues, logs, sagas and asynchronous calls must finish. " +
-			"A request is not completed if its message is dead-lettered, its order is compensated, its write is discarded by a fallback or lost by a store, or its work takes longer than the workload's `fulfil-within`. A read served by a fallback, or a missing optional call, does not lower the share. " +
+			"A request is not completed if its message is dead-lettered, its saga is undone, its write is discarded by a fallback or lost by a store, or its work takes longer than the workload's time limit `fulfil-within`. A read served by a fallback, or a missing optional call, does not lower the share. " +
 			"Declined requests, such as orders for a sold-out item, are excluded; if more than 90% are declined, the share is unknown. " +
 			"Work that is still pending when the run ends does not count as completed yet. An expectation that depends on that work is undecided: increase `measure.drain` (the time simulated after the last request) or set `fulfil-within`.",
 	}

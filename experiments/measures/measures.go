@@ -52,7 +52,7 @@ func availability() []*experiments.Measure {
 			Title:   "completeness of responses to KIND",
 			Example: "harvest(left, during cut)",
 			Doc: "The mean completeness of successful responses (Fox and Brewer, 1999). A service's response has one equal part for each call that the service waits for, and each part is as complete as that call's own response. " +
-				"A part is missing if `fallback: true` replaced it, or if an optional call failed or was skipped. For example, a response that lacks one of four parts is 75% complete. Failed requests lower `yield`, not `harvest`."},
+				"A part is missing if its call failed and `fallback: true` let the service respond without it, or if an optional call failed or was skipped. For example, a response that lacks one of four parts is 75% complete. Failed requests lower `yield`, not `harvest`."},
 		{Name: "latency", Args: []experiments.Arg{loadsArg, Percentile, kindArg, When}, Unit: experiments.Span, Evaluate: Either(latencies, waits.sum), Values: latencies, Summed: waits.sum, Gather: waits.gather,
 			Clause:  "the PERCENTILE latency of KIND from LOAD WHEN was VALUE",
 			Label:   "PERCENTILE latency of KIND from LOAD WHEN",

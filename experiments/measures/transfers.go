@@ -16,8 +16,8 @@ func transferred() *experiments.Measure {
 		Label:   "MB sent through PART WHEN",
 		Title:   "MB sent through PART",
 		Example: "transferred(uplinks)",
-		Doc: "The megabytes (10^6 bytes) that bulk transfers, such as those of `hdfs`, sent through a part of the network. `cards` counts traffic from one machine to another, and `uplinks` traffic that leaves a site. " +
-			"`core` counts traffic that enters another site, including traffic from clients that have no site. The name of a site or zone counts traffic that leaves it. Bytes that a machine forwards count again. Ordinary messages do not count: see the measure `bytes`.",
+		Doc: "The megabytes (10^6 bytes) that bulk transfers, such as those of `hdfs`, sent through a part of the network. `cards` (network cards) counts traffic from one machine to another, and `uplinks` traffic that leaves a site. " +
+			"`core` (the backbone) counts traffic that enters another site, including traffic from clients that have no site. The name of a site or zone counts traffic that leaves it. Bytes that a machine forwards count again. Ordinary messages do not count: see the measure `bytes`.",
 	}
 }
 

@@ -184,7 +184,7 @@ func (p *Page) figure(f decode.FigureKind) {
 
 // partOf describes a section of a scenario file, such as links, with its keys.
 func (p *Page) partOf(part decode.Part) {
-	p.Paragraphs(part.Doc + "\n\nThis part belongs in " + part.In + ".")
+	p.Paragraphs(part.Doc + "\n\nWrite this part of the YAML in " + part.In + ".")
 	p.params("key", part.Keys)
 	p.example("%s", part.Example)
 }
@@ -195,7 +195,7 @@ func coalescingNote(e *nodes.Event) string {
 	if !e.Frequent {
 		return ""
 	}
-	return "; occurrences less than a second apart count as one event, and the measure `amount` gives their number"
+	return "; occurrences less than a second apart are merged into one event, so use the measure `amount` to count them individually"
 }
 
 // event describes an event, and how to measure it. reporters is the subject of the sentence, such
@@ -228,7 +228,8 @@ func (p *Page) measure(m *experiments.Measure, owners []string) {
 		said = unitWords[experiments.Average]
 	}
 	if m.Counts != "" {
-		said.result += " (" + m.Counts + ")"
+		// The unit "a month" is clear only after a number.
+		said.result += " (unit:" + strings.Replace(" "+m.Counts, " a ", " per ", 1) + ")"
 	}
 	unit := strings.TrimSpace("The result is " + said.result + ". " + said.pooling)
 	if len(m.Synonyms) > 0 {
@@ -250,9 +251,19 @@ func (p *Page) measure(m *experiments.Measure, owners []string) {
 	p.Table(nil, rows)
 }
 
+// argumentDocs describes arguments that have no Doc, where the name of their type says too little.
+var argumentDocs = map[experiments.ArgType]string{
+	experiments.ArgLoads:    "the name of a workload; left+right combines the workloads named left and right",
+	experiments.ArgSystem:   "the name of a system in the scenario",
+	experiments.ArgFault:    "the name of a fault in the scenario",
+	experiments.ArgWhen:     "a part of the run: before, during or after a fault, as in `during cut` for a fault named cut",
+	experiments.ArgEvent:    "the name of an event that a system reports, such as `loss` (of data); `nines explain KIND -v` lists them",
+	experiments.ArgEndpoint: "the name of one API endpoint of the service",
+}
+
 // meaning describes an argument of a measure, with its default.
 func meaning(arg experiments.Arg) string {
-	says := cmp.Or(arg.Doc, arg.Type.String())
+	says := cmp.Or(arg.Doc, argumentDocs[arg.Type], arg.Type.String())
 	if arg.Default == "" {
 		return says
 	}

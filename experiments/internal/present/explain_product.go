@@ -116,7 +116,7 @@ func (p *Page) wholeProduct(one *product.Product) {
 	for _, a := range one.Architectures {
 		others = append(others, table.Row{"  " + a.Title, a.Condition()})
 	}
-	p.titledTable("These architectures are not modelled. If your settings select one, all verdicts are undecided:", others)
+	p.titledTable("These architectures are not modelled. If your settings select one, all verdicts are undecided. Each is listed with the settings that select it:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
 		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Each entry under `cases` applies if its condition (`when`) holds. Later entries override earlier ones, and the keys in your scenario override them all:")

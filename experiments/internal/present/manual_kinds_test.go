@@ -172,7 +172,8 @@ var kindHeadings = strings.NewReplacer(
 		"every key changes the simulation (effect), it does not matter which site fails (symmetry), no request fails without "+
 		"a fault (health), the system recovers after a fault (healing), and simulation cost grows linearly (proportion). "+
 		"Each entry names a law, the test case in which this kind departs from it, and the reason. In a test case, "+
-		"\"beside\" means \"set together with\", and `helper` is a placeholder name:\n",
+		"\"beside\" means \"set together with\", \"size\" is the number of machines, \"in three zones\" and \"over regions\" "+
+		"say where the machines are, and `helper` stands for a name that you choose:\n",
 )
 
 func (r reference) kindPage(s *experiments.System) string {

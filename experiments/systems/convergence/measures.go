@@ -62,7 +62,7 @@ func Measures() []*experiments.Measure {
 			Doc: "How many acknowledged writes were discarded to resolve a conflict. A write is discarded when it loses to another write " +
 				"that was accepted without knowledge of it. With last-writer-wins, this happens when both sides of a network partition write the same " +
 				"key, or when clock skew lets an older write win. A write does not count if it had already been overwritten on its own side of the " +
-				"partition. In a `quorum` store, it also does not count if a concurrent write superseded it before it was acknowledged. Siblings, " +
+				"partition. In a `quorum` store, it also does not count if a concurrent write superseded it before it was acknowledged. Siblings (concurrent values that are all kept), " +
 				"counters and sets discard nothing."},
 	}
 }

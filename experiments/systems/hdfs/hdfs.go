@@ -24,7 +24,7 @@ func Kind() *experiments.System {
 			"after a failure. Use it to study durability, rack placement, repair time and NameNode failover.\n\n" +
 			"Each key of a workload is a file, which is read, replaced or deleted as a whole. Each site is a rack. Setting `coordinator` to a ZooKeeper-like system enables high " +
 			"availability, with two NameNodes and JournalNodes. The keys `card`, `uplink` and `core` under `links` limit the network bandwidth of each machine, of each rack, and between all racks.\n\n" +
-			"Faults can target the roles `datanode`, `namenode`, `journalnode` and `controller`, as in `fs.namenode1`; `fs.leader` is the active NameNode. " +
+			"Faults can target the roles `datanode`, `namenode`, `journalnode` and `controller` (the failover controller), as in `fs.namenode1`; `fs.leader` is the active NameNode. " +
 			"A run begins with all files in place and the first NameNode active.",
 		Differences: differences(),
 		Exceptions:  exceptions(),
@@ -43,7 +43,7 @@ func Kind() *experiments.System {
 func exceptions() []experiments.Exception {
 	const reason = "The site of the active NameNode matters more than the others. Without a standby, nothing works while it is down. " +
 		"With a standby, the failover takes about a minute, because the failover controller first tries for 40 s to reach the unresponsive machine."
-	const killed = "If the old NameNode is killed or unreachable, epochs reject only its edits that are still in " +
+	const killed = "If the old NameNode is killed or unreachable, the JournalNodes' epoch checks reject only its edits that are still in " +
 		"flight. That is too rare for the test to find, but the key can have an effect, so there is no warning."
 	return []experiments.Exception{
 		{Law: experiments.Effect, Case: "epochs beside fencing: ssh", Reason: killed},

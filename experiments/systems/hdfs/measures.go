@@ -64,7 +64,7 @@ func rules() []*experiments.Measure {
 	progress.Progress = true
 	return []*experiments.Measure{
 		rule("intact", "Checks that every read returned the data that was written. With "+
-			"`fidelity: counters` no data is stored, so the check always passes.", func(_ *experiments.Observation, a *account) experiments.Quantity {
+			"`fidelity: counters`, a faster and less detailed mode, no data is stored, so the check always passes.", func(_ *experiments.Observation, a *account) experiments.Quantity {
 			if a.WrongReads > 0 {
 				return verdict("clients read data that differs from what was written, in " + words.Count(a.WrongReads, "block"))
 			}

@@ -38,11 +38,11 @@ func measuresOfLedgers() []*experiments.Measure {
 		{Name: "held", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: held,
 			Clause: "orders held VALUE units at SYSTEM in the end", Label: "units held at SYSTEM",
 			Title: "units held", Example: "held(pay)",
-			Doc: "How many units all orders hold at the end of the run, for example charges minus refunds."},
+			Doc: "How many units all orders hold at the end of the run, for example charges minus refunds. A unit is one item, payment or booking, and an order is one user request."},
 		{Name: "excess-undos", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: excessUndos,
 			Clause: "compensations at SYSTEM gave back VALUE units that no order had taken", Label: "units that SYSTEM gave back in excess",
 			Title: "units given back in excess", Example: "excess-undos(pay)",
-			Doc: "How many more units orders got back than they took, at the end of the run. Examples are refunds without a charge, and duplicate refunds."},
+			Doc: "How many more units orders got back than they took, at the end of the run. A unit is one item, payment or booking, and an order is one user request. Examples are refunds without a charge, and duplicate refunds."},
 	}
 }
 

@@ -26,7 +26,7 @@ func Kind() *experiments.System {
 		Doc: "A decentralised storage network that pays people for their spare disk space, modelled on Storj and Tahoe-LAFS. " +
 			"Each file is erasure-coded into fragments (`pieces`), which are stored on devices of different owners. " +
 			"Devices may go offline at night, leave permanently, or cheat by discarding data. A central broker tracks the fragments, audits " +
-			"the devices, repairs files and pays the owners. Use it to study durability, repair traffic and cost under churn.\n\n" +
+			"the devices (checks that they still hold their fragments), repairs files and pays the owners. Use it to study durability, repair traffic and cost under churn.\n\n" +
 			"Each key of a workload is a file, which is read, replaced or deleted as a whole. A workload is optional. A " +
 			"run begins with all fragments of the initial files distributed, including to cheating devices.\n\n" +
 			"Faults can target the roles `device` and `broker`, as in `pool.device3` and `pool.broker`. A device that loses its disk rejoins as a new device.",

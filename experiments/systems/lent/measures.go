@@ -101,7 +101,7 @@ func ofFiles() []*experiments.Measure {
 		ratio(experiments.Measure{Name: "pieces", Unit: experiments.PerOperation, Counts: "pieces", Clause: "on average, the broker of SYSTEM considered VALUE fragments per file healthy WHEN", Label: "fragments per file that SYSTEM considers healthy WHEN",
 			Title: "healthy fragments per file",
 			Doc: "The mean number of erasure-coded fragments per file that the network's central broker considers healthy, and pays for. Lost files " +
-				"are excluded. The broker can be wrong: some of these fragments may be on devices that have left or that cheat."},
+				"are excluded. The broker can be wrong: some of these fragments may be on devices that have left or that cheat by discarding data."},
 			func(p *period) (float64, float64) { return p.area(p.Paid) - p.area(p.Futile), p.area(p.Kept) }),
 		ratio(experiments.Measure{Name: "repair-traffic", Unit: experiments.PerOperation, Counts: "times a month", Clause: "the monthly repair traffic of SYSTEM was VALUE times its stored data WHEN", Label: "monthly repair traffic of SYSTEM WHEN, as a multiple of its data",
 			Title: "monthly repair traffic per stored byte",
@@ -122,14 +122,14 @@ func ofMoney() []*experiments.Measure {
 		ratio(experiments.Measure{Name: "earnings", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte lent to SYSTEM earned VALUE a month WHEN", Label: "earnings of a terabyte lent to SYSTEM for a month WHEN",
 			Title: "monthly earnings per terabyte lent",
 			Doc: "What device owners earn per month, for storage and repair reads, per terabyte of intact " +
-				"fragments that they hold. Earnings fall if devices are offline at night for longer than `grace`, after which they are no longer paid. Payments to " +
+				"fragments that they hold. Earnings fall if devices are offline at night for longer than the grace period (`grace`), after which they are no longer paid. Payments to " +
 				"cheating devices for fragments that they do not hold are excluded: see `cheated`."},
 			func(p *period) (float64, float64) {
 				return p.costs() - float64(p.prices.storage*p.area(p.Cheated)), p.area(p.Good)
 			}),
 		ratio(experiments.Measure{Name: "cheated", Unit: experiments.Share, Clause: "cheating devices received VALUE of what SYSTEM paid for storage WHEN", Label: "storage payments of SYSTEM lost to cheating WHEN",
 			Title: "share of payments lost to cheating",
-			Doc:   "The share of the broker's storage payments that goes to cheating devices, for fragments that they do not hold."},
+			Doc:   "The share of the storage payments that goes to cheating devices, for fragments that they do not hold."},
 			func(p *period) (float64, float64) { return p.area(p.Cheated), p.area(p.Paid) }),
 	}
 }

@@ -99,7 +99,7 @@ func ofGroups() []*experiments.Measure {
 		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of a record in SYSTEM until GROUP consumers had handled it WHEN was VALUE", Label: "PERCENTILE time in SYSTEM until GROUP consumers are done WHEN",
 			Title: "PERCENTILE time in the system", Example: "sojourn(events, p99)",
-			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every group has handled the record. " + judge.WaitedDoc +
+			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every consumer group has handled the record. " + judge.WaitedDoc +
 				" Lost records do not count. A record counts in the period in which it was published."},
 	}
 }

@@ -35,13 +35,13 @@ func measuresOfMonitors() []*experiments.Measure {
 		{Name: "paged", Args: []experiments.Arg{measures.System, fault, alert}, Unit: experiments.Share, Evaluate: paged,
 			Clause: "the alert ALERT of SYSTEM paged for VALUE of the occurrences of fault FAULT", Label: "occurrences of FAULT for which the alert ALERT pages",
 			Title: "faults that cause a page", Example: "paged(prometheus, outage)",
-			Doc: "The share of a fault's occurrences for which the person on call was paged. An occurrence counts if a page was unresolved during it, or was sent just after it. " +
+			Doc: "The share of a fault's occurrences for which the person on call was paged. An occurrence counts if a page was unresolved during it, or was sent after it within the alert's worst-case delay. " +
 				"This is the recall of the alerts. It also applies to faults that fail only some requests."},
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
 			Unit: experiments.Count, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: missedOutages,
 			Clause: "monitor SYSTEM did not page for VALUE outages of LOAD", Label: "outages of LOAD without a page",
 			Title: "outages without a page", Example: "missed-outages(prometheus, users)",
-			Doc: "How many outages caused no page, either during the outage or just after it. " +
+			Doc: "How many outages caused no page, either during the outage or within the alert's worst-case delay after it. " +
 				"An outage is a period in which at least 90% of the requests, and at least 3, fail or are not completed (`fulfilled`). " +
 				"This is checked for the whole workload, for each endpoint, and for each operation, such as `write`. " +
 				"An outage that is still going on when the run ends counts only if its page is already overdue."},

@@ -48,7 +48,7 @@ func Kind() *experiments.System {
 					"In the model it fails with the monitor, each alert is its own group, and pages arrive even from a partitioned site.",
 			},
 		},
-		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key `side-effects` has an effect only if a read request to the service changes data downstream."}},
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key `side-effects`, which lets probes change data, has an effect only if a read request to the service changes data downstream."}},
 		Events:     []*nodes.Event{firing, page, fix, wrongStop},
 		Measures:   measuresOfMonitors(),
 		Files:      files,

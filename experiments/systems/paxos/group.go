@@ -67,7 +67,7 @@ func kindMeasures() []*experiments.Measure {
 			m.Clause, m.Label = "the system SYSTEM kept the invariants of Paxos", "invariants of Paxos in SYSTEM"
 			m.Doc = "Whether the safety properties of Paxos held, checked at every change of every disk. At most one value is chosen for " +
 				"a log slot. A member applies only chosen values. A ballot proposes at most one value for a slot. A new leader learns all chosen " +
-				"values. A value counts as chosen once `accept-quorum` members have had it on disk in the same ballot, even if no member knows that yet."
+				"values. A value counts as chosen once a phase 2 quorum (`accept-quorum`) has had it on disk in the same ballot, even if no member knows that yet."
 		case "lost":
 			m.Doc = judge.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
 		case "terms":
@@ -81,8 +81,7 @@ func kindMeasures() []*experiments.Measure {
 		Name: "forced-writes", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "syncs", Whole: true, Evaluate: forcedWrites,
 		Clause: "the disks of SYSTEM did VALUE syncs for each operation", Label: "syncs per operation of SYSTEM",
 		Title: "syncs per operation", Example: "forced-writes(store)",
-		Doc: "Disk syncs per operation, summed over all members. It covers the whole run, including the drain period after the " +
-			"measurement. Syncs for elections and snapshots count too, but not the sync that opens the log when a member starts. Writes in a batch " +
+		Doc: "Disk syncs per operation, summed over all members. It covers the whole run, including the time simulated after the last request (`measure.drain`). Syncs for elections and snapshots count too, but not the sync that opens the log when a member starts. Writes in a batch " +
 			"share one sync.",
 	})
 }

@@ -36,7 +36,7 @@ func Kind() *experiments.System {
 					"`amnesia` (disk loss) can lose a write, as with the kind `raft`.",
 			},
 		},
-		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "Setting `voters` is always an error, because " +
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "Setting `voters` (the initial members) is always an error, because " +
 			"the membership cannot change."}},
 		Verbs:    host.Verbs,
 		Keeps:    90,

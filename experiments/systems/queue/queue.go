@@ -55,7 +55,7 @@ func differences() []experiments.Difference {
 			"In the model, they keep their original position. " +
 			"The exception is a message refused by a worker that is down: it is hidden for a second, so newer messages overtake it."},
 		{Product: "Amazon SQS", Text: "SQS's defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. Use `kind: sqs` to get its defaults and settings."},
-		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message when given an old receipt handle. To model the two extremes, set `late-acknowledgement` to `unless-taken` or `deletes`."},
+		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message when given an old receipt handle. To model the two extremes, set `late-acknowledgement` to `unless-taken` (delete it unless it was redelivered) or `deletes`."},
 	}
 }
 

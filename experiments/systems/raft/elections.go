@@ -10,7 +10,7 @@ var electionTime = &experiments.Measure{
 	Name: "election-time", Args: []experiments.Arg{measures.System, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Evaluate: settling,
 	Clause: "the PERCENTILE time until SYSTEM had a stable leader was VALUE", Label: "PERCENTILE time until SYSTEM has a stable leader",
 	Title: "PERCENTILE time to elect a stable leader", Example: "election-time(store, p99)",
-	Doc: "The time that a group needs to elect a stable leader, as the mean or a percentile over all runs. It spans from the first to " +
+	Doc: "The time that a consensus group needs to elect a stable leader, as the mean or a percentile over all runs. It spans from the first to " +
 		"the last leaderless moment of the measurement, so it is meant for runs with a single failure. Unlike `leaderless`, it includes the time " +
 		"under leaders that are quickly deposed. In the mean, an unfinished election counts until the end of the measurement. In a percentile, " +
 		"that time is treated as a lower bound (censored; Kaplan and Meier, 1958).",

@@ -22,7 +22,7 @@ func measuresOfArrays() []*experiments.Measure {
 			Title:   "disk requests per KIND",
 			Example: "ios(array, writes)",
 			Doc: "The mean number of disk requests per request to the array (I/O amplification). It includes the disk " +
-				"requests needed to repair damaged data that a request finds. It excludes rebuilds and the journal."},
+				"requests needed to repair damaged data that a request finds. It excludes rebuilds and the array's write-ahead journal."},
 		{Name: "iops", Args: requests, Unit: experiments.PerOperation, Check: checkServed, Evaluate: iops,
 			Clause:  "the rate of KIND that SYSTEM served WHEN was VALUE per second",
 			Label:   "KIND that SYSTEM served WHEN, per second",

@@ -24,7 +24,7 @@ func measuresOfSagas() []*experiments.Measure {
 		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
 			Doc: "Checks that every order of a saga is either fully applied or fully undone at the end of the run. Optional calls are ignored.\n\n" +
-				"A completed order must hold exactly one unit (an item, payment or booking) at each ledger that its steps and messages reach. Any other order must hold none. " +
+				"A completed order must hold exactly one unit (an item, payment or booking) at each ledger (a system that tracks such units) that its steps and messages reach. Any other order must hold none. " +
 				"In other stores, the writes of a completed order must survive, and a non-idempotent write, such as an append, " +
 				"must be applied exactly once. The writes of any other order must be followed by their compensation. " +
 				"A step that reaches no store is evaluated from its responses: success counts as applied once.\n\n" +

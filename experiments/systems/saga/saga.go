@@ -23,7 +23,7 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "saga",
-		Doc: "A saga orchestrator, which runs each request (an order) as a sequence of calls (steps) to other systems. If a step fails " +
+		Doc: "A saga orchestrator, which runs each request as a sequence of calls to other systems. A request is called an order, and each call a step. If a step fails " +
 			"or is declined, the earlier steps are undone by compensating calls, last step first. Use it to find out whether failures leave " +
 			"orders half done, such as paid but never shipped.\n\n" +
 			"A step whose outcome is unknown is compensated too. " +

@@ -48,7 +48,7 @@ func measuresOfPods() []*experiments.Measure {
 			Title: "machine-hours", Example: "machine-hours(web)",
 			Doc: "The total machine time that a service used, in hours. " +
 				"For a service with `deploy` or `autoscale`, a machine counts while it has a pod, even one that is starting or terminating. " +
-				"On shared nodes, each pod counts as one machine. Spare machines and load balancers do not count. You can use this measure as the cost in `nines find`."},
+				"On shared Kubernetes nodes, each pod counts as one machine. Spare machines and load balancers do not count. You can use this measure as the cost in `nines find`."},
 	}
 }
 

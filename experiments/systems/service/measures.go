@@ -74,7 +74,7 @@ func measuresOfServices() []*experiments.Measure {
 			Label:   "requests rejected by the limits of SYSTEM ENDPOINT WHEN",
 			Title:   "rate-limited requests",
 			Example: "limited(front)",
-			Doc:     "Share of requests that were rejected by `rate-limit`, `adaptive-limit` or `shed-at`. Requests from attack workloads (`flood: true`) count too."},
+			Doc:     "Share of requests that were rejected by a limiter. The limiters are `rate-limit`, `adaptive-limit` (on concurrency) and `shed-at` (load shedding by priority). Requests from attack workloads (`flood: true`) count too."},
 		{Name: "adaptive-limit", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "requests", Evaluate: adaptiveLimits, Gather: gatherLimits,
 			Clause:  "on average, a machine of SYSTEM allowed VALUE requests in progress WHEN",
 			Label:   "adaptive limit of a machine of SYSTEM WHEN",

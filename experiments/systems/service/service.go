@@ -120,14 +120,14 @@ func (f *farm) Present() int64 { return f.ledger.Present() }
 func (f *farm) Members() []nodes.ID { return f.machines }
 
 func exceptions() (all []experiments.Exception) {
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no database queries, so setting `connections.active` is an error."})
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key `missing-calls` does not affect the simulation. It only adds a caveat to the results."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no database queries, so setting `connections.active` (a limit on concurrent queries) is an error."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key `missing-calls` (known dependencies that the scenario omits) does not affect the simulation. It only adds a caveat to the results."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "calls.helper.optional beside calls.helper.wait: false",
 		Reason: "On a call with `wait: false`, `optional` does not affect the simulation. It only decides whether the request counts as completed (`fulfilled`) if that call fails."})
 	for _, key := range []string{"branches", "calls.helper.when", "endpoints.helper.calls.helper.when"} {
-		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys `branches` and `when` have an effect only when both are set."})
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys `branches` and `when` have an effect only when both are set: `branches` defines random choices per request, and `when` makes a call depend on them."})
 	}
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "eject.longest beside proxy: envoy",
-		Reason: "Envoy checks for expired ejections only every 10 s, so with `proxy: envoy`, `eject.longest` makes a difference only in long runs."})
+		Reason: "Envoy checks for expired ejections only every 10 s, so with `proxy: envoy`, `eject.longest` (the maximum ejection time) makes a difference only in long runs."})
 	return all
 }

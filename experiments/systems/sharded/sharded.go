@@ -36,7 +36,7 @@ func Kind() *experiments.System {
 		Measures:    append(slices.Concat(rules(), ofTransactions(), ofCommits()), lost()),
 		Files:       files,
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "connections.active", Reason: "This kind rejects " +
-			"`connections.active`, because the key `service` (the service time) models the capacity of the shards."}},
+			"`connections.active` (a limit on concurrent queries), because the key `service` (the service time) models the capacity of the shards."}},
 		New: func() experiments.Options { return new(options) },
 	}
 }

@@ -93,7 +93,7 @@ var (
 		Doc: "the grace period of an offline device expired; its fragments (pieces) count as missing unless it returns"}
 	BadPiece     = &nodes.Event{Name: "bad-piece", Noun: "bad piece", Unit: "bad pieces", Doc: "an audit or a repair found that a fragment (piece) of a file is missing or corrupt"}
 	Disqualified = &nodes.Event{Name: "disqualification", Unit: "audits of disqualified devices",
-		Doc: "a device failed too many audits and was permanently excluded; the amount " +
+		Doc: "a device failed too many audits (checks that it still holds its data) and was permanently excluded; the amount " +
 			"is the number of audits and repair reads that it had responded to"}
 
 	// Events are all of them.
