@@ -44,10 +44,10 @@ func (p *Project) findCalls(all []workload.Workload) {
 func (p *Project) identify(w *workload.Workload, s Service) {
 	c := s.evidence()
 	w.Program, w.Image = workload.Identify(c), cmp.Or(s.Image, path.Join(s.Build.Context, s.Build.Dockerfile))
-	w.Published = len(s.Ports) > 0 || s.NetworkMode == "host"
+	w.Published = len(s.Ports) > 0 || s.NetworkMode == "host" // it has a port on the host
 	w.Failover = c.Elects(w.Product)
-	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]})
-	w.Aliases = append(w.Aliases, s.HostNames[1:]...)
+	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]}) // other names that traces may use for it
+	w.Aliases = append(w.Aliases, s.HostNames[1:]...)                // the first is the service's own name
 	if p.runsToCompletion(s) {
 		w.Program = workload.Program{Role: workload.Job}
 	}

@@ -84,7 +84,7 @@ func isService(n *yaml.Node) bool {
 			return true
 		}
 	}
-	return n.Tag == "!reset"
+	return n.Tag == "!reset" // with which an override file removes a service
 }
 
 func isInclude(n *yaml.Node) bool {
@@ -92,7 +92,7 @@ func isInclude(n *yaml.Node) bool {
 }
 
 // isLegacy recognizes Compose file format 1. It requires links or ports, because little else distinguishes that
-// format from a chart's values.
+// format from a Helm chart's values.
 func isLegacy(top *yaml.Node) (connected bool) {
 	for name, service := range entries(top) {
 		runs := false

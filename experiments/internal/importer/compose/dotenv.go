@@ -71,6 +71,7 @@ func (l *loader) dotenv(f File, o envOptions) (values map[string]string, whole b
 	p.rest = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff"))
 	p.vars = o.outer.withFallback(p.values).withFallback(o.earlier)
 	whole = true
+	// nodeBytes is the approximate memory overhead of one entry.
 	for p.skipSpace(); p.rest != "" && l.chargeBytes(p.at, nodeBytes); p.skipSpace() {
 		if at := p.at; !p.statement() && whole {
 			l.note("%v is not a valid NAME=value line. Such lines are ignored.", at)

@@ -49,10 +49,11 @@ func (l *loader) envFiles(service *node) (entries []*node) {
 // all.
 func (l *loader) environment(s *Service, n *node) {
 	s.Environment = map[string]string{}
-	own := l.pairs(n.get("environment"))
+	own := l.stringMap(n.get("environment"))
 	for _, entry := range l.envFiles(n) {
 		file := pathOf(entry)
-		o := envOptions{outer: l.scopes[file].withFallback(own), earlier: s.Environment, raw: l.text(entry.get("format")) == "raw"}
+		// For interpolation in the file, outer overrides the file's own variables, and those override earlier.
+		o := envOptions{outer: l.envFileVars[file].withFallback(own), earlier: s.Environment, raw: l.text(entry.get("format")) == "raw"}
 		values, whole := l.envFile(file.text, o)
 		if !whole {
 			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.uninterpolated)
@@ -96,7 +97,7 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 		}
 		f, found := l.read(source)
 		if !found || len(f.Text) > mountedBytesMax {
-			isUnreadDirectory := l.listings[source] == nil && configurationDirectory.MatchString(target)
+			isUnreadDirectory := l.configFilesByDir[source] == nil && configurationDirectory.MatchString(target)
 			unread = unread || isConfiguration(target) || isUnreadDirectory
 		}
 		if len(f.Text) > mountedBytesMax {
@@ -119,11 +120,11 @@ func isConfiguration(target string) bool {
 
 // bound maps container paths to host paths, for a bind mount itself and for the configuration files below it.
 func (l *loader) bound(source, target string) map[string]string {
-	files, seen := l.listings[source]
+	files, seen := l.configFilesByDir[source]
 	mustList := !seen && l.options.List != nil && !unreadableLocation.MatchString(source)
 	if mustList {
 		files = configurationAmong(l.options.List(source))
-		l.listings[source] = files
+		l.configFilesByDir[source] = files
 	}
 	sources := map[string]string{target: source}
 	for _, file := range files {

@@ -79,7 +79,7 @@ func (p *Project) pools() map[string]*workload.Pool {
 		if i < 0 {
 			pool := &workload.Pool{Name: s.Name + "-host", Machines: s.nodesNeeded()}
 			if p.isSwarm() {
-				pool.Guess = "the fewest nodes that the placement allows"
+				pool.Guess = "the fewest nodes that the placement allows" // why its size is a guess
 			}
 			i = len(all)
 			all = append(all, &hosts{pool, map[string]bool{}, map[string]string{}})

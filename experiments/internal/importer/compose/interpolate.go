@@ -126,7 +126,7 @@ func (e *expansion) braced(text string, depth int) string {
 	case op == "-" && !set, op == "+" && set:
 		return e.expand(argument, depth+1)
 	case op == "?" && !set:
-		e.loader.required[name] = true
+		e.loader.unsetRequired[name] = true
 		return workload.Unknown
 	case op == "" && !set:
 		return workload.Unknown

@@ -40,7 +40,8 @@ func mapKey(key string, entries ...document.Entry) document.Entry {
 	return document.NewEntry(key, document.NewMap(entries...))
 }
 
-// setKeys writes the workload's supervisor, settings, cores and check keys. w.Product must already be set.
+// setKeys writes the workload's keys supervisor (process restarts), settings (a store's own options), cores and check
+// (the load balancer's health check). w.Product must already be set.
 func (s Service) setKeys(w *workload.Workload, swarm bool) {
 	if s.restarts(swarm) {
 		w.Keys = append(w.Keys, mapKey("supervisor", s.supervisor(swarm)...))
@@ -70,7 +71,9 @@ func (s Service) restarts(swarm bool) bool {
 	return s.Restart.Policy != "no" && s.Restart.Policy != ""
 }
 
-// supervisor translates the restart policy, and under Swarm the health check, into the keys of supervisor.
+// supervisor translates the restart policy, and under Swarm the health check, into the keys of supervisor. "start" is
+// the time from a restart until the process serves, "hung-after" the time until a hung process is killed, and "delay"
+// the wait before a restart.
 func (s Service) supervisor(swarm bool) []document.Entry {
 	r := s.Restart
 	keys := []document.Entry{timeKey("start", startGuess)}

@@ -23,16 +23,16 @@ const (
 // loader reads one project. Errors are sticky: after the first one is stored in err, most methods return zero
 // values, so callers need not check every step.
 type loader struct {
-	options  Options
-	project  Project
-	err      error
-	legacy   bool                // a file uses format 1, so its overrides and bases are read that way too
-	work     int                 // bytes charged against workMax; see chargeBytes
-	files    map[string]*File    // cache of read; nil for a file that cannot be read
-	listings map[string][]string // the files of configuration in each mounted directory
-	scopes   map[*node]variables // for the path of each env_file, the variables of the project that names it
-	required map[string]bool     // the variables that must be set, and are not
-	open     []string            // the includes and extends that are being followed
+	options          Options
+	project          Project
+	err              error
+	legacy           bool                // a file uses format 1, so its overrides and bases are read that way too
+	work             int                 // bytes charged against workMax; see chargeBytes
+	files            map[string]*File    // cache of read; nil for a file that cannot be read
+	configFilesByDir map[string][]string // the files of configuration in each mounted directory
+	envFileVars      map[*node]variables // for the path of each env_file, the variables of the project that names it
+	unsetRequired    map[string]bool     // the variables that must be set, and are not
+	open             []string            // the includes and extends that are being followed
 }
 
 // scope is what the paths and variables of a file refer to.
@@ -46,16 +46,16 @@ func Load(files []File, o Options) (*Project, error) {
 	if len(files) == 0 {
 		return nil, errors.New("there is no Compose file")
 	}
-	l := loader{options: o, files: map[string]*File{}, listings: map[string][]string{}, scopes: map[*node]variables{}, required: map[string]bool{}}
+	l := loader{options: o, files: map[string]*File{}, configFilesByDir: map[string][]string{}, envFileVars: map[*node]variables{}, unsetRequired: map[string]bool{}}
 	in := scope{dir: path.Dir(files[0].Path)}
 	values, _ := l.envFile(path.Join(in.dir, ".env"), envOptions{})
 	in.vars = variables{values, {"PWD": "."}} // people run Compose in the project's directory
-	l.services(l.model(files, in), values["COMPOSE_PROFILES"])
+	l.loadServices(l.mergeFiles(files, in), values["COMPOSE_PROFILES"])
 	if l.err != nil {
 		return nil, l.err
 	}
-	if len(l.required) > 0 {
-		l.note("Compose requires a value for %s. The files give none, so the value is treated as unknown.", quotedList(slices.Collect(maps.Keys(l.required))))
+	if len(l.unsetRequired) > 0 {
+		l.note("Compose requires a value for %s. The files give none, so the value is treated as unknown.", quotedList(slices.Collect(maps.Keys(l.unsetRequired))))
 	}
 	project := l.project // a copy, so that the loader and its trees can be garbage collected
 	return &project, nil
@@ -118,7 +118,7 @@ func (l *loader) read(file string) (File, bool) {
 			f = &File{file, text}
 		}
 		l.files[file] = f
-		l.work += nodeBytes + len(file)
+		l.work += nodeBytes + len(file) // nodeBytes approximates the memory overhead of an entry
 	}
 	if f == nil {
 		return File{}, false
@@ -126,8 +126,8 @@ func (l *loader) read(file string) (File, bool) {
 	return *f, true
 }
 
-// model merges files in order into one tree, after resolving the include and extends keys of each.
-func (l *loader) model(files []File, in scope) (merged *node) {
+// mergeFiles merges files in order into one tree, after resolving the include and extends keys of each.
+func (l *loader) mergeFiles(files []File, in scope) (merged *node) {
 	for _, f := range files {
 		for _, root := range l.documents(f, in) {
 			for _, entry := range l.items(root.get("include")) {
@@ -160,7 +160,7 @@ func (l *loader) readReferenced(name *node, in scope) (File, bool) {
 	return f, found
 }
 
-// include returns the model of another project, which has its own directory and .env.
+// include returns the merged tree of another project, which has its own directory and .env.
 func (l *loader) include(entry *node, outer scope) *node {
 	var files []File
 	for _, name := range l.items(pathOf(entry)) {
@@ -192,5 +192,5 @@ func (l *loader) include(entry *node, outer scope) *node {
 		values, _ := l.envFile(file, envOptions{outer: outer.vars, earlier: own})
 		maps.Copy(own, values)
 	}
-	return l.model(files, in)
+	return l.mergeFiles(files, in)
 }

@@ -37,7 +37,7 @@ func (l *loader) normalizeService(s *node, in scope) {
 	// An override file replaces these values instead of appending to them.
 	for _, whole := range []*node{s.fields["command"], s.fields["entrypoint"], s.get("healthcheck", "test")} {
 		if whole.is(null) {
-			whole.kind = removed
+			whole.kind = removed // as if by !reset: the earlier value is dropped
 		} else if whole != nil {
 			whole.replaces = true
 		}
@@ -64,7 +64,7 @@ func (l *loader) normalizeEnvironment(s *node, in scope) {
 	for _, entry := range l.items(s.get("env_file")) {
 		file := pathOf(entry)
 		l.resolve(file, in)
-		l.scopes[file] = in.vars
+		l.envFileVars[file] = in.vars
 	}
 }
 

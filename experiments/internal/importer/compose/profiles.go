@@ -22,8 +22,9 @@ const AllProfiles = "*"
 // ErrNoProfile means that the options name a profile which the project lacks.
 var ErrNoProfile = errors.New("no service has the profile")
 
-// services decodes the services of the merged model, keeps the active ones, and reads their env files and mounts.
-func (l *loader) services(model *node, envProfiles string) {
+// loadServices decodes the services of the merged YAML tree, keeps the active ones, and reads their env files and
+// mounts.
+func (l *loader) loadServices(model *node, envProfiles string) {
 	defined := model.get("services")
 	names := defined.keys()
 	if len(names) > servicesMax {
@@ -39,6 +40,7 @@ func (l *loader) services(model *node, envProfiles string) {
 	for i := range l.project.Services {
 		s := &l.project.Services[i]
 		n := defined.fields[s.Name]
+		// A Compose provider is a plugin that supplies the service. extends is still set only if its base could not be read.
 		hasImage := cmp.Or(n.get("image"), n.get("build"), n.get("provider"), n.get("extends")) != nil
 		if !hasImage && !l.project.unreadInclude {
 			l.fail(n.at, "the service %q has neither an image nor a build: if this file overrides another, name both", s.Name)
@@ -92,7 +94,7 @@ func (l *loader) defaultProfile(all []Service, known []string) string {
 
 // profileOfApplication guesses the profile that starts the application. It prefers the stage closest to
 // production, then the most application services, and never picks a test profile. It returns "" if any application
-// service runs without a profile.
+// service, which is one that may run the team's own code, runs without a profile.
 func profileOfApplication(all []Service) string {
 	starts := map[string]int{}
 	for _, s := range all {

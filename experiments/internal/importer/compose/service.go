@@ -37,7 +37,7 @@ func (l *loader) service(name string, n *node) Service {
 		HostNames:   l.hostNames(name, n),
 		NetworkMode: l.text(cmp.Or(n.get("network_mode"), n.get("net"))),
 		Ports:       l.ports(n.get("ports")),
-		Labels:      l.pairs(l.merge(n.get("deploy", "labels"), n.get("labels"))),
+		Labels:      l.stringMap(l.merge(n.get("deploy", "labels"), n.get("labels"))),
 		Volumes:     l.keys(n.get("volumes")),
 		Replicas:    l.countOr(replicas, 1),
 		Placement:   l.placement(n.get("deploy")),
@@ -47,7 +47,7 @@ func (l *loader) service(name string, n *node) Service {
 
 		unknownReplicas: replicas != nil && !hasKnownValue(replicas.text),
 		hasExtraHosts:   leadsOffHost(n.get("extra_hosts")),
-		unreadBase:      n.get("extends") != nil,
+		unreadBase:      n.get("extends") != nil, // the key is removed once its base has been merged
 	}
 	for _, port := range l.texts(n.get("expose")) {
 		s.Expose = append(s.Expose, firstPort(port))
@@ -154,7 +154,7 @@ func (l *loader) restart(service *node) Restart {
 
 // healthcheck decodes a health check. It returns nil if the check is absent or disabled.
 func (l *loader) healthcheck(n *node) *Healthcheck {
-	if !l.expect(n, mapping) || l.flag(n.get("disable")) {
+	if !l.expect(n, mapping) || l.boolean(n.get("disable")) {
 		return nil
 	}
 	test := l.texts(n.get("test"))

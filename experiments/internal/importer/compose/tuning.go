@@ -37,12 +37,12 @@ func (s Service) commandSettings(product string) (settings []document.Entry, has
 	return settings, hasOthers
 }
 
-// notesOnTuning names the stores and proxies whose mounted files or commands may hold settings that the scenario
-// lacks. all[i] belongs to p.Services[i].
-func (p *Project) notesOnTuning(all []workload.Workload) (notes []string) {
+// notesOnIgnoredSettings names the stores and proxies whose mounted files or commands may hold settings that the
+// scenario lacks. all[i] belongs to p.Services[i].
+func (p *Project) notesOnIgnoredSettings(all []workload.Workload) (notes []string) {
 	var withFiles, withOptions []string
 	for i, s := range p.Services {
-		if all[i].Product == "" && all[i].Role != workload.Proxy {
+		if all[i].Product == "" && all[i].Role != workload.Proxy { // only stores and brokers have a Product
 			continue
 		}
 		if slices.ContainsFunc(s.Mounted, func(f File) bool { return isConfiguration(f.Path) }) {

@@ -56,7 +56,7 @@ func (l *loader) texts(n *node) (all []string) {
 	return all
 }
 
-func (l *loader) pairs(n *node) map[string]string {
+func (l *loader) stringMap(n *node) map[string]string {
 	all := map[string]string{}
 	for _, key := range l.keys(n) {
 		all[key] = l.text(n.get(key))
@@ -114,8 +114,8 @@ func numberOrZero(text string) int {
 	return int(n)
 }
 
-// flag is false for a value that is absent or unknown.
-func (l *loader) flag(n *node) bool {
+// boolean is false for a value that is absent or unknown.
+func (l *loader) boolean(n *node) bool {
 	switch text := strings.ToLower(l.text(n)); text {
 	case "true", "yes", "y", "on":
 		return true

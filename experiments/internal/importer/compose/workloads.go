@@ -21,21 +21,21 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 		all[i] = workload.Workload{Name: s.Name, Machines: machines, Pool: pools[s.Name], Guesses: map[string]string{}}
 		p.addUnread(&all[i], s)
 		if guess != "" {
-			all[i].Guesses["machines"] = guess
+			all[i].Guesses["machines"] = guess // the reason, which becomes a comment in the scenario
 		}
 	}
 	p.findCalls(all)
 	for i, s := range p.Services {
 		s.setKeys(&all[i], swarm)
 	}
-	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all), p.notesOnTuning(all)))
+	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all), p.notesOnIgnoredSettings(all)))
 }
 
 // envFileName matches env_file entries that are safe to print. Others may be misplaced NAME=password lines.
 var envFileName = regexp.MustCompile(`^[\w./-]*env[\w./-]*$`)
 
 // addUnread records a missing call for each part of a service's configuration that could not be read or resolved,
-// so that no check passes on an incomplete model.
+// so that no expectation is reported as met on an incomplete model.
 func (p *Project) addUnread(w *workload.Workload, s Service) {
 	for _, name := range s.UnreadEnvFiles {
 		why := "an env_file could not be read, and may hold addresses"

@@ -43,7 +43,7 @@ func (c *cluster) lookUp(name, namespace string) []*system {
 	if service == "" {
 		return nil
 	}
-	if named != "" && named != ownNamespace {
+	if named != "" && named != ownNamespacePlaceholder {
 		namespace = named
 	}
 	var exact, near []*system
@@ -67,14 +67,15 @@ func (s *system) resolveAddress(a workload.Address) (found []*workload.Workload,
 	if a.IsLocal() && s.hasStoreInPod() {
 		return []*workload.Workload{&s.Workload}, ""
 	}
-	if secret, is := strings.CutPrefix(a.Host, operatorHost); is {
+	// A variable taken from an operator's Secret has a placeholder as its host: a prefix, then the Secret's name.
+	if secret, is := strings.CutPrefix(a.Host, operatorSecretPrefix); is {
 		secret, _, _ = strings.Cut(secret, ".") // a namespace may follow
 		if store := s.cluster.storeOfSecret(s.Namespace, secret); store != nil {
 			return []*workload.Workload{&store.Workload}, ""
 		}
 	}
 	for _, callee := range s.cluster.resolve(a.Host, s.Namespace) {
-		s.askAboutOnlyStandby(callee, a.Host)
+		s.askAboutOnlyStandby(callee, a.Host) // records a question if the host leads only to a lone standby
 		s.recordCalleeNamespace(callee, s.namespaceOf(a.Host))
 		found = append(found, &callee.Workload)
 	}

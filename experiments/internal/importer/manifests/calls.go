@@ -26,14 +26,14 @@ func (c *cluster) findCalls() {
 		for _, o := range s.members {
 			s.Follow(s.settings(o.pod()), s.resolveAddress)
 			s.followInitContainers(o.pod())
-			s.askAboutInjected(o)
+			s.askAboutNFSAndInjectedSecrets(o)
 		}
-		s.Follow(s.authURLs, s.resolveAddress)
+		s.Follow(s.authURLs, s.resolveAddress) // what an Ingress calls to authenticate each request
 	}
 	for _, s := range c.systems {
 		s.askAboutOtherNamespaces()
 	}
-	workload.Conclude(c.workloads())
+	workload.Conclude(c.workloads()) // revises roles and calls with the whole call graph
 }
 
 func (c *cluster) workloads() (all []*workload.Workload) {
@@ -49,7 +49,7 @@ func (s *system) followInitContainers(pod *podSpec) {
 	for _, c := range pod.InitContainers {
 		job.Follow(s.variables(&c), s.resolveAddress)
 	}
-	s.DependsOn = append(s.DependsOn, job.Calls...)
+	s.DependsOn = append(s.DependsOn, job.Calls...) // startup dependencies
 	s.Outside = append(s.Outside, job.Outside...)
 	// If the system has a known dependency, an unresolved address probably refers to that one.
 	if hasNoDependency := len(s.Calls)+len(s.DependsOn)+len(s.Outside) == 0; hasNoDependency {
@@ -62,7 +62,7 @@ func (s *system) followInitContainers(pod *podSpec) {
 // identify determines which program the system runs. It starts from the main container, and falls back on the
 // ports of the system's Services and on the system's name. It also counts Redis Sentinels in the pods.
 func (s *system) identify() {
-	main := s.largestMember().mainContainer().evidence()
+	main := s.largestMember().mainContainer().programEvidence()
 	for _, service := range s.services {
 		for _, port := range service.Spec.Service.Ports {
 			if len(s.largestMember().mainContainer().Ports) == 0 {
@@ -70,14 +70,15 @@ func (s *system) identify() {
 			}
 		}
 	}
+	// Server is the role of a program that was not recognized.
 	if s.Program = workload.Identify(main); s.Product == "" && s.Role == workload.Server {
 		main.Name = s.Name
 		s.Program = workload.Identify(main)
 	}
 	s.Image = main.Image
-	s.Failover = s.Failover || main.Elects(s.Product)
+	s.Failover = s.Failover || main.Elects(s.Product) // Elects detects automatic failover, as by Patroni
 	for _, o := range s.members {
-		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.evidence()).Role == workload.Sentinel }) {
+		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.programEvidence()).Role == workload.Sentinel }) {
 			s.Sentinels += int64(o.replicas())
 		}
 	}

@@ -44,8 +44,9 @@ var translators = map[groupKind]translator{
 	{"redis.redis.opstreelabs.in", "RedisReplication"}:       readOpsTreeRedis,
 }
 
-// readOtherKind handles a resource that is not listed in kinds: it is translated if possible, and otherwise counted as
-// unread. An unread resource that requests may depend on leaves a placeholder for askAboutUnread.
+// readOtherKind handles a resource that cannot be decoded directly: it is translated if possible, and otherwise counted
+// as unread. An unread resource that requests may depend on leaves a placeholder, which askAboutUnread turns into a
+// question for the user.
 func (r *reader) readOtherKind(n *yaml.Node, k groupKind) {
 	o := &object{Kind: k.kind, Metadata: decodeLeniently[struct{ Metadata metadata }](n).Metadata}
 	if !validObjectName.MatchString(o.Metadata.Namespace) {
@@ -60,8 +61,8 @@ func (r *reader) readOtherKind(n *yaml.Node, k groupKind) {
 		o.Spec.Controller = specOf[controllerSpec](n)
 		r.objects = append(r.objects, o)
 	}
-	if k.mayServe(n) && o.Metadata.OwnerReferences == nil {
-		r.objects = append(r.objects, unreadServer(k, o.Metadata.Name))
+	if k.mayBeStoreOrWorkload(n) && o.Metadata.OwnerReferences == nil {
+		r.objects = append(r.objects, unreadPlaceholder(k, o.Metadata.Name))
 	}
 }
 

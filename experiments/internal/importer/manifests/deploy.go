@@ -66,9 +66,9 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 	k.time("initial-delay", p.InitialDelaySeconds.seconds(), zeroByDefault, durationMax)
 	exec := p.Action.Exec
 	if p.Action.TCPSocket {
-		k.text("probe", "tcp", noDefault)
+		k.text("probe", "tcp", noDefault) // the kernel responds, so even a paused process passes
 	} else if exec != nil && !requestCommand.MatchString(strings.Join(exec.Command, " ")) {
-		k.text("probe", "connect", noDefault)
+		k.text("probe", "connect", noDefault) // passes if the process accepts a connection, however busy it is
 	}
 	if exec != nil {
 		s.markGuessed("deploy."+name, "the probe runs a command")

@@ -12,11 +12,11 @@ import (
 // This file expands container variables. A system's members are its controllers, such as Deployments.
 // workload.Unknown is the placeholder for a value that the files do not give.
 
-// ownNamespace is a placeholder in host names for the namespace of a pod whose manifest does not set one.
-const ownNamespace = "own--namespace"
+// ownNamespacePlaceholder stands in host names for the namespace of a pod whose manifest does not set one.
+const ownNamespacePlaceholder = "own--namespace"
 
-// operatorHost, followed by the name of an operator's Secret, is a placeholder for the address in that Secret.
-const operatorHost = "host--in--"
+// operatorSecretPrefix, followed by the name of an operator's Secret, is a placeholder for the address in that Secret.
+const operatorSecretPrefix = "host--in--"
 
 var (
 	// The kubelet gives a pod these for each Service of its namespace (pkg/kubelet/envvars).
@@ -40,7 +40,7 @@ func (s *system) environment(c *container) environment {
 		if m := s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapKeyRef.Name); m != nil {
 			value = m.Data[strings.ToLower(from.ConfigMapKeyRef.Key)]
 		} else if s.cluster.storeOfSecret(s.Namespace, from.SecretKeyRef.Name) != nil {
-			value = operatorHost + from.SecretKeyRef.Name
+			value = operatorSecretPrefix + from.SecretKeyRef.Name
 		} else if from.ConfigMapKeyRef.Name != "" || from.SecretKeyRef.Name != "" {
 			value = workload.Unknown
 		}
@@ -55,7 +55,7 @@ func (s *system) variables(c *container) (all []workload.Setting) {
 	for _, e := range c.Env {
 		value, key := env.values[e.Name], e.ValueFrom.SecretKeyRef.Key+e.ValueFrom.ConfigMapKeyRef.Key
 		if value == workload.Unknown && addressKey.MatchString(key) {
-			value = workload.UnknownAddress
+			value = workload.UnknownAddress // still unknown, but certainly an address
 		}
 		all = append(all, workload.Setting{Name: strings.ToLower(e.Name), Value: value})
 	}
@@ -67,7 +67,7 @@ func (s *system) field(path string) string {
 	o, keyed := s.largestMember(), keyedField.FindStringSubmatch(strings.ToLower(path))
 	switch {
 	case path == "metadata.namespace":
-		return cmp.Or(s.Namespace, ownNamespace)
+		return cmp.Or(s.Namespace, ownNamespacePlaceholder)
 	case path == "metadata.name" && o.Kind == "Pod":
 		return o.Metadata.Name
 	case path == "metadata.name" && o.Kind == "StatefulSet": // its first pod stands for all
@@ -111,7 +111,7 @@ func (s *system) serviceAddress(name string) (address string, known bool) {
 	if m == nil {
 		return "", false
 	}
-	address = strings.ToLower(strings.ReplaceAll(m[1], "_", "-")) + "." + ownNamespace + ".svc"
+	address = strings.ToLower(strings.ReplaceAll(m[1], "_", "-")) + "." + ownNamespacePlaceholder + ".svc"
 	known = s.cluster.lookUp(address, s.Namespace) != nil
 	if isURL := m[2] == ""; isURL {
 		address = "tcp://" + address

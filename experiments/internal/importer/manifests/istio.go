@@ -28,12 +28,13 @@ var balances = map[string]string{"ROUND_ROBIN": "round-robin", "RANDOM": "random
 func (c *cluster) findIstioRules() {
 	for _, o := range c.objects["VirtualService"] {
 		spec, used := o.Spec.Istio, false
-		outer := slices.ContainsFunc(spec.Gateways, func(name string) bool { return name != "mesh" })
+		// The gateway name "mesh" stands for all sidecars. Any other exposes the destination to external traffic.
+		hasGateway := slices.ContainsFunc(spec.Gateways, func(name string) bool { return name != "mesh" })
 		for _, r := range slices.Concat(spec.HTTP, spec.TCP, spec.TLS) {
 			for _, to := range r.Route {
 				for _, s := range c.resolve(to.Destination.Host, o.Metadata.Namespace) {
 					used = true
-					if outer {
+					if hasGateway {
 						s.gatewayRoutes, s.Exposed = append(s.gatewayRoutes, r), true
 					}
 					if len(spec.Gateways) == 0 || slices.Contains(spec.Gateways, "mesh") {
@@ -72,13 +73,13 @@ func (o *object) specificity() int {
 	return math.MaxInt
 }
 
-// mesh translates the Istio rules for traffic to s, which its callers' sidecars apply. Load balancing and ejection
-// go into k, the keys of the system. Timeouts, retries and connection limits go into policy, the keys of each call
-// to it.
+// writeIstioKeys translates the Istio rules for traffic to s, which its callers' sidecars apply. Load balancing and
+// ejection go into k, the keys of the system. Timeouts, retries and connection limits go into policy, the keys of each
+// call to it.
 //
-// It does not write "proxy: envoy", because Istio disables Envoy's default route timeout, ejection and panic
-// threshold.
-func (s *system) mesh(k, policy *keys) {
+// It does not write "proxy: envoy", which applies Envoy's defaults, because Istio disables the default route timeout,
+// ejection and panic threshold.
+func (s *system) writeIstioKeys(k, policy *keys) {
 	hasRules := s.destinationRule != nil || s.routes != nil || s.gatewayRoutes != nil
 	if !hasRules && !s.hasIstioSidecar() {
 		return
@@ -90,7 +91,7 @@ func (s *system) mesh(k, policy *keys) {
 		balance = "ip-hash"
 		s.markGuessed("balance", "approximates consistentHash")
 	}
-	k.text("balancer", "caller", noDefault)
+	k.text("balancer", "caller", noDefault) // client-side load balancing
 	const defaultBalance = "round-robin"
 	k.text("balance", balance, defaultBalance)
 	// By default Istio retries a failed connection on another pod. That is redispatch in a scenario, not retry.
@@ -154,13 +155,15 @@ func (s *system) eject(outer *keys, d *outliers, timed bool) {
 		k.list("on", on...)
 	}
 	k.time("for", base, defaultEjectionTime, durationMax)
-	// In a scenario, the defaults of "interval" and "longest" are derived from "for".
+	// "for" is the length of a first ejection, and "longest" caps a repeated one. The defaults of "interval" and
+	// "longest" are derived from "for".
 	k.time("interval", cmp.Or(d.Interval.Duration, defaultEjectionInterval), base/3, durationMax)
 	k.time("longest", max(base, defaultMaxEjectionTime), 10*base, durationMax)
 	k.percent("most", most, defaultEjectionPercent, percentMax)
 	if most < 100 {
-		k.text("strict", "true", noDefault)
+		k.text("strict", "true", noDefault) // no ejection may bring the ejected share above "most"
 	}
+	// If the healthy share is below "panic", the balancer uses all pods.
 	k.percent("panic", d.MinHealthPercent, zeroByDefault, percentMax)
 	s.noteIf(most*s.maxPods() < 100, "its outlierDetection ejects nothing, because one pod is more than maxEjectionPercent")
 	outer.group("eject", "errors", k)

@@ -18,13 +18,13 @@ import (
 
 // cluster is the working state of one call to WorkloadsIn, which resolves the references between a Set's objects.
 type cluster struct {
-	objects  map[string][]*object    // by kind, each sorted
-	named    map[[2]string][]*object // by kind and name; one object per namespace
-	systems  []*system
-	selected map[*object][]*system // the systems that each Service selects
-	hosts    map[string][]host     // by Service name
-	subjects map[string][]string   // for each note's text, the systems or objects that it applies to
-	unread   map[string]int        // the number of ignored objects of each kind
+	objects      map[string][]*object    // by kind, each sorted
+	named        map[[2]string][]*object // by kind and name; one object per namespace
+	systems      []*system
+	selected     map[*object][]*system // the systems that each Service selects
+	hosts        map[string][]host     // by Service name
+	noteSubjects map[string][]string   // for each note's text, the systems or objects that it applies to
+	unread       map[string]int        // the number of ignored objects of each kind
 
 	calledExternalServices map[*object]bool // the Services without a selector that some workload calls
 	absentBackends         []string         // backends of routes that resolve to no pods
@@ -36,22 +36,22 @@ func (s *Set) Workloads() ([]workload.Workload, []string) {
 	return s.WorkloadsIn(environments.Choice{})
 }
 
-// WorkloadsIn is like Workloads, but omits the workloads that only the excluded environments need.
+// WorkloadsIn is like Workloads, but omits the workloads that only the excluded environments, such as staging, need.
 func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
-		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, calledExternalServices: map[*object]bool{}}
+		hosts: map[string][]host{}, noteSubjects: map[string][]string{}, unread: map[string]int{}, calledExternalServices: map[*object]bool{}}
 	for _, kind := range s.unread {
 		c.unread[kind]++
 	}
 	c.index(s.objects)
-	c.group(c.controllers())
-	c.name()
-	c.expose()
+	c.groupIntoSystems(c.controllers())
+	c.nameSystems()
+	c.markExposed()
 	c.findAutoscalers()
 	c.findDisruptionBudgets()
 	c.findIstioRules()
 	c.findCalls()
-	c.findOperators()
+	c.excludeOperators()
 	c.keepEnvironment(choice)
 	c.askAboutUnread()
 	c.findSidecars()
@@ -62,13 +62,13 @@ func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, 
 			continue
 		}
 		s.countMachines()
-		s.collapseUnreplicated()
+		s.countUnreplicatedAsOne()
 		s.findZones()
 		kept = append(kept, s)
 	}
 	c.findPools(kept)
 	for _, s := range kept {
-		s.describe()
+		s.writeKeys()
 		all = append(all, s.Workload)
 	}
 	return all, c.notes()
@@ -123,8 +123,8 @@ func (o *object) selects(other *object) bool {
 	return mayShareNamespace(o.Metadata.Namespace, other.Metadata.Namespace) && o.Spec.Selector.matches(other.labels())
 }
 
-// expose marks the systems that requests reach from outside.
-func (c *cluster) expose() {
+// markExposed marks the systems that requests reach from outside.
+func (c *cluster) markExposed() {
 	for _, o := range c.objects["Service"] {
 		for _, s := range c.selected[o] {
 			s.Exposed = s.Exposed || o.Spec.Service.Type == "LoadBalancer" || o.Spec.Service.Type == "NodePort"
@@ -133,17 +133,17 @@ func (c *cluster) expose() {
 	}
 	for _, kind := range slices.Concat(kinds["networking.k8s.io"], kinds["gateway.networking.k8s.io"], []string{"Route"}) {
 		for _, o := range c.objects[kind] {
-			// A route whose parents are Services is one within a mesh.
-			outer := kind == "Ingress" || kind == "Route" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
+			// "Route" is OpenShift's. A Gateway API route whose parents are all Services is internal to a mesh.
+			isExternal := kind == "Ingress" || kind == "Route" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
 			for _, to := range c.backends(o) {
 				behind := c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace))
-				_, isAction := o.Metadata.Annotations.Others["alb.ingress.kubernetes.io/actions."+to.Name] // such as a redirect
+				_, isAction := o.Metadata.Annotations.Others["alb.ingress.kubernetes.io/actions."+to.Name] // an AWS load balancer action, such as a redirect
 				isAbsent := behind == nil && !isAction && validObjectName.MatchString(to.Name)
 				if isAbsent {
 					c.absentBackends = append(c.absentBackends, to.Name)
 				}
 				for _, s := range behind {
-					s.Exposed = s.Exposed || outer
+					s.Exposed = s.Exposed || isExternal
 					s.authURLs = append(s.authURLs, o.authURLs()...)
 				}
 			}
@@ -183,7 +183,9 @@ func (c *cluster) backends(o *object) (all []reference) {
 // unsupportedNote starts a note about a setting that a scenario cannot express.
 const unsupportedNote = "nines has no key for "
 
-func (c *cluster) note(subject, text string) { c.subjects[text] = append(c.subjects[text], subject) }
+func (c *cluster) note(subject, text string) {
+	c.noteSubjects[text] = append(c.noteSubjects[text], subject)
+}
 
 func (c *cluster) noteUnused(o *object, used bool) {
 	if !used {
@@ -194,7 +196,7 @@ func (c *cluster) noteUnused(o *object, used bool) {
 // notes returns each distinct note once, prefixed with its subjects, followed by a count of the unread objects.
 func (c *cluster) notes() (all []string) {
 	const subjectsShown = 3 // keeps a note short; the rest are counted
-	for text, subjects := range c.subjects {
+	for text, subjects := range c.noteSubjects {
 		slices.Sort(subjects)
 		all = append(all, words.Some(slices.Compact(subjects), subjectsShown)+": "+text)
 	}

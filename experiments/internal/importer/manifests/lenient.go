@@ -18,7 +18,7 @@ func (l *lenient[T]) UnmarshalYAML(n *yaml.Node) error {
 
 // decodeLeniently decodes n into a T, leaving invalid fields at their zero values.
 func decodeLeniently[T any](n *yaml.Node) (value T) {
-	_ = load(n, &value) // the library goes on after a wrong field
+	_ = decodeYAML(n, &value) // the library goes on after a wrong field
 	return value
 }
 
@@ -27,7 +27,7 @@ type lenientList[T any] []T
 
 func (l *lenientList[T]) UnmarshalYAML(n *yaml.Node) error {
 	var items []lenient[T]
-	_ = load(n, &items) // anything but a list yields no items
+	_ = decodeYAML(n, &items) // anything but a list yields no items
 	for _, item := range items {
 		*l = append(*l, item.Value)
 	}

@@ -34,8 +34,8 @@ func (m mention) contradicts(other mention) bool {
 	return m.namespace != other.namespace && (other.namespace != "" || m.caller == other.caller)
 }
 
-// askAboutOtherNamespaces records a missing call for each caller that may mean a system of the same name in another
-// namespace.
+// askAboutOtherNamespaces records a missing call (a possible dependency, which the user is asked about) for each caller
+// that may mean a system of the same name in another namespace.
 func (s *system) askAboutOtherNamespaces() {
 	for _, m := range s.mentions {
 		switch {
@@ -53,7 +53,7 @@ func (s *system) namespaceOf(host string) string {
 	if service := workload.WithoutPod(host); s.cluster.lookUp(service, s.Namespace) != nil {
 		host = service
 	}
-	if _, named := workload.SplitHost(host); named != "" && named != ownNamespace {
+	if _, named := workload.SplitHost(host); named != "" && named != ownNamespacePlaceholder {
 		return named
 	}
 	return s.Namespace

@@ -22,7 +22,7 @@ func (c *cluster) keepEnvironment(choice environments.Choice) {
 	c.systems = slices.DeleteFunc(c.systems, func(s *system) bool { return isDropped(s.Name) })
 	for _, s := range c.systems {
 		s.Calls, s.DependsOn = slices.DeleteFunc(s.Calls, isDropped), slices.DeleteFunc(s.DependsOn, isDropped)
-		s.Exposed = s.Exposed && !choice.Leaves(s.Workload)
+		s.Exposed = s.Exposed && !choice.Leaves(s.Workload) // an excluded environment gets no external traffic
 	}
 	isShared := func(namespace string) bool {
 		return slices.ContainsFunc(c.systems, func(s *system) bool { return s.Namespace == namespace && choice.Takes(s.Workload) })
@@ -31,10 +31,10 @@ func (c *cluster) keepEnvironment(choice environments.Choice) {
 	for kind, objects := range c.objects {
 		c.objects[kind] = slices.DeleteFunc(objects, func(o *object) bool { return slices.Contains(left, o.Metadata.Namespace) })
 	}
-	for text, subjects := range c.subjects {
-		c.subjects[text] = slices.DeleteFunc(subjects, isDropped)
+	for text, subjects := range c.noteSubjects {
+		c.noteSubjects[text] = slices.DeleteFunc(subjects, isDropped)
 	}
-	maps.DeleteFunc(c.subjects, func(_ string, subjects []string) bool { return len(subjects) == 0 })
+	maps.DeleteFunc(c.noteSubjects, func(_ string, subjects []string) bool { return len(subjects) == 0 })
 }
 
 // unneeded returns, by name, the systems of excluded environments that no kept system calls, directly or

@@ -59,7 +59,8 @@ func (o *object) generated(other *object) bool {
 	if isOwner || o.Operated == nil {
 		return isOwner
 	}
-	// An application may carry the label too, for a network policy.
+	// An application may carry the operator's label too, for a network policy. Zalando's operator may set no owner, but
+	// labels its pods with "spilo", the name of its PostgreSQL image.
 	isGenerated := other.Metadata.OwnerReferences != nil || other.labels()["application"] == "spilo"
 	return isGenerated && other.labels()[o.Operated.Label] == name
 }
@@ -87,12 +88,12 @@ func (s *system) applyOperator() {
 	s.Replication = s.largestMember().Replication
 	s.noteIf(by.Note != "", by.Note)
 	if s.largestMember().Kind == "Kafka" {
-		s.completeKafka()
+		s.applyKafkaPoolsAndTopics()
 	}
 }
 
-// describeStore writes the settings that an operator gives a store.
-func (s *system) describeStore() {
+// writeStoreKeys writes the settings that an operator gives a store.
+func (s *system) writeStoreKeys() {
 	by := s.largestMember().Operated
 	if by == nil {
 		s.note("for a database or broker, only the replica count and placement are read")
@@ -119,13 +120,14 @@ var (
 	likeController = regexp.MustCompile(`(operator|controller-manager)($|[:@ ])`)
 )
 
-// findOperators marks the controllers of operators as tools. No request passes through them.
-func (c *cluster) findOperators() {
+// excludeOperators marks the operators' own pods as admin tools, which the scenario omits. No request passes through
+// them.
+func (c *cluster) excludeOperators() {
 	for _, s := range c.systems {
 		image := s.largestMember().mainContainer().Image
 		// A name alone could be that of a service, such as tour-operator.
-		usesOnlyAPI := s.largestMember().pod().ServiceAccountName != "" && s.Calls == nil && s.Outside == nil
-		isController := knownController.MatchString(image) || usesOnlyAPI && likeController.MatchString(s.Name+" "+image)
+		usesOnlyKubernetesAPI := s.largestMember().pod().ServiceAccountName != "" && s.Calls == nil && s.Outside == nil
+		isController := knownController.MatchString(image) || usesOnlyKubernetesAPI && likeController.MatchString(s.Name+" "+image)
 		calls := func(caller *system) bool { return slices.Contains(caller.Calls, s.Name) }
 		receivesRequests := func() bool { return s.Exposed || slices.ContainsFunc(c.systems, calls) }
 		if isController && !receivesRequests() {

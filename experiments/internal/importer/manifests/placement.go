@@ -43,7 +43,7 @@ type toleration struct {
 // hasPlacement reports whether a pod has node selectors, spread constraints or anti-affinity.
 func (p *podSpec) hasPlacement() bool {
 	apart := p.Affinity.PodAntiAffinity
-	return p.nodeTerms()[0].MatchExpressions != nil || len(p.TopologySpreadConstraints)+len(apart.Required)+len(apart.Preferred) > 0
+	return p.requiredNodeSelectors()[0].MatchExpressions != nil || len(p.TopologySpreadConstraints)+len(apart.Required)+len(apart.Preferred) > 0
 }
 
 // separation is how strictly a system's pods are kept in different failure domains (nodes or zones). Larger is
@@ -106,7 +106,7 @@ func (s *system) findZones() {
 
 // zones returns the zones that the pod's node selector or node affinity requires.
 func (p *podSpec) zones() (all []string) {
-	for _, term := range p.nodeTerms() {
+	for _, term := range p.requiredNodeSelectors() {
 		for _, e := range term.MatchExpressions {
 			if isZone(e.Key) && e.Operator == "In" {
 				all = append(all, e.Values...)

@@ -60,8 +60,8 @@ func (o *object) mainContainer() *container {
 	return &all[0]
 }
 
-// evidence returns the evidence from which workload.Identify recognizes the container's program.
-func (c *container) evidence() workload.Container {
+// programEvidence returns the evidence from which workload.Identify recognizes the container's program.
+func (c *container) programEvidence() workload.Container {
 	signs := workload.Container{Name: c.Name, Image: c.Image, Command: slices.Concat(c.Command, c.Args)}
 	for _, e := range c.Env {
 		signs.Settings = append(signs.Settings, workload.Setting{Name: e.Name, Value: e.Value})
@@ -78,6 +78,6 @@ func (c *container) evidence() workload.Container {
 	return signs
 }
 
-func (c *container) product() string { return workload.Identify(c.evidence()).Product }
+func (c *container) product() string { return workload.Identify(c.programEvidence()).Product }
 
 func (c *container) isTelemetry() bool { return workload.RoleOf(c.Image) == workload.Telemetry }

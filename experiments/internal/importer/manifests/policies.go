@@ -70,7 +70,7 @@ func (s *system) retriedFailures(r retries) []string {
 	}
 	var named []string
 	if r.RetryOn == "" && s.speaksHTTP2() { // the default has gRPC's unavailable, but not status 503
-		named = []string{"rejected"}
+		named = []string{"rejected"} // the server refused the request
 	}
 	for condition := range strings.SplitSeq(cmp.Or(r.RetryOn, "connect-failure"), ",") {
 		failure, known := failures[strings.TrimSpace(condition)]
@@ -100,7 +100,7 @@ func (s *system) retry(policy *keys, r retries, on []string, traffic trafficPoli
 	}
 	avoidsTriedPods := cmp.Or(string(r.RetryIgnorePreviousHosts), fmt.Sprint(!traffic.LoadBalancer.ConsistentHash)) == "true"
 	if s.maxPods() > 1 && avoidsTriedPods {
-		k.text("avoid", "tried", noDefault)
+		k.text("avoid", "tried", noDefault) // a retry prefers pods that have not had the request
 	}
 	policy.group("retry", "times", k)
 	if b := traffic.RetryBudget; b != nil {

@@ -126,7 +126,7 @@ func (c *cluster) sharePool(tenants []*system) {
 			continue
 		}
 		s.Pool = pool
-		pool.Spread = pool.Spread || s.separation(isHost) != unseparated
+		pool.Spread = pool.Spread || s.separation(isHost) != unseparated // if so, the pool is assumed to span zones
 		s.noteIf(pool.Machines == 1 && s.Machines > 1, "all its pods are on one node, and fail together")
 		if s.separation(isHost) == exclusive && s.Machines > pool.Machines {
 			s.note("no two of its pods may share a node, so it gets only as many pods as there are nodes")

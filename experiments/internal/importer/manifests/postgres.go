@@ -104,7 +104,7 @@ func (c *cloudNativePG) asPatroni() patroni {
 	p.PostgreSQL.Parameters = c.PostgreSQL.Parameters
 	// With maxSyncReplicas, writes continue when standbys are down, so that form is never strict.
 	p.Strict = synchronous.Number > 0 && synchronous.DataDurability != "preferred"
-	if synchronous.Method == "first" {
+	if synchronous.Method == "first" { // PostgreSQL's FIRST n: standbys by priority, as opposed to ANY n
 		p.Mode = "on"
 	} else if p.Standbys > 0 {
 		p.Mode = "quorum"

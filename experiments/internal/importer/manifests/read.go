@@ -94,7 +94,7 @@ func (r *reader) documents(raw []byte) *problem {
 	return nil
 }
 
-// lowerKeys puts all keys into lower case, which is how the library spells the fields of a struct.
+// lowerKeys puts all keys into lower case, which is how the YAML library spells the fields of a struct.
 func lowerKeys(n *yaml.Node) *problem {
 	for i, child := range n.Content {
 		if n.Kind == yaml.MappingNode && i%2 == 0 {
@@ -131,7 +131,7 @@ func (r *reader) all(list []*yaml.Node, usual header) *problem {
 // one reads one document or list item. h holds the default apiVersion and kind, which the items of a typed list
 // such as DeploymentList inherit.
 func (r *reader) one(n *yaml.Node, h header) *problem {
-	err := load(n, &h)
+	err := decodeYAML(n, &h)
 	hasHalfAHeader := bool(h.Metadata) && (h.APIVersion == "") != (h.Kind == "")
 	isObject := err == nil && h.APIVersion != "" && validObjectName.MatchString(h.Kind)
 	switch {
@@ -149,7 +149,7 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 	if kind, is := strings.CutSuffix(h.Kind, "List"); is && h.Items.Kind != 0 {
 		return r.all(h.Items.Content, header{APIVersion: h.APIVersion, Kind: kind})
 	}
-	if h.APIVersion == "v1" && h.Kind == "Secret" { // it still counts as not read
+	if h.APIVersion == "v1" && h.Kind == "Secret" { // only its key names are kept, so it is also counted as unread
 		if o := readSecret(n); validObjectName.MatchString(o.Metadata.Name) {
 			r.objects = append(r.objects, o)
 		}
@@ -161,10 +161,10 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 	return r.object(n, h.Kind)
 }
 
-// object decodes and validates an object of one of the kinds. Unlike a translator, it rejects invalid values.
+// object decodes and validates an object of one of the kinds. Unlike readOtherKind, it rejects invalid values.
 func (r *reader) object(n *yaml.Node, kind string) *problem {
 	o := &object{Kind: kind}
-	if err := load(n, o); err != nil {
+	if err := decodeYAML(n, o); err != nil {
 		return &problem{cmp.Or(yamltree.LineOf(err, nil), n.Line), "Kubernetes does not accept such a value in this field of the " + kind}
 	}
 	if m := o.Metadata; !validObjectName.MatchString(m.Name) || !validObjectName.MatchString(cmp.Or(m.Namespace, m.Name)) {
@@ -177,5 +177,5 @@ func (r *reader) object(n *yaml.Node, kind string) *problem {
 	return nil
 }
 
-// load decodes n. If a key is repeated the last value wins, because Helm charts often repeat a label.
-func load[T any](n *yaml.Node, into *T) error { return n.Load(into, yaml.WithUniqueKeys(false)) }
+// decodeYAML decodes n. If a key is repeated the last value wins, because Helm charts often repeat a label.
+func decodeYAML[T any](n *yaml.Node, into *T) error { return n.Load(into, yaml.WithUniqueKeys(false)) }

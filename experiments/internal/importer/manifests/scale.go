@@ -128,8 +128,8 @@ func (s *system) limit() float64 {
 	return math.Round(1000*clamp(s, "cores", limit, coresMin, coresMax)) / 1000
 }
 
-// cpu writes the cores key, unless the manifests give no basis for it.
-func (s *system) cpu(k *keys) {
+// writeCores writes the cores key, unless the manifests give no basis for it.
+func (s *system) writeCores(k *keys) {
 	limits := s.largestMember().mainContainer().Resources.Limits
 	s.noteIf(bool(limits.Memory), unsupportedNote+"memory limits")
 	areCoresUnknown := limits.CPU == 0 && s.limit() == 1 && s.targetCores() == 0
@@ -140,7 +140,7 @@ func (s *system) cpu(k *keys) {
 	if limits.CPU == 0 {
 		s.markGuessed("cores", "there is no CPU limit; this is the request, rounded up")
 	}
-	// Even 1 is written, because it is the default only for a service without threads.
+	// Even 1 is written, because it is the default only for a service that does not set the key "threads".
 	k.text("cores", strconv.FormatFloat(s.limit(), 'f', -1, 64), noDefault)
 }
 
@@ -208,6 +208,7 @@ func (s *system) autoscale(outer *keys) {
 	k.percent("request", count(share), defaultRequestPercent, percentMax)
 	if b := a.Behavior; b != nil {
 		both := s.keys()
+		// Each default policy is written as its type, value and period in seconds.
 		s.scaling(both, "scale-up", b.ScaleUp, 0, "Percent 100 15, Pods 4 15")
 		s.scaling(both, "scale-down", b.ScaleDown, defaultScaleDownWindow, "Percent 100 15")
 		k.group("behavior", noShorthand, both)

@@ -20,7 +20,7 @@ func readSecret(n *yaml.Node) *object {
 		Metadata         reference
 		Data, StringData map[string]present
 	}
-	_ = load(n, &secret) // an encrypted or templated Secret is decoded as far as possible
+	_ = decodeYAML(n, &secret) // an encrypted or templated Secret is decoded as far as possible
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(secret.Data)), maps.Keys(secret.StringData))
 	slices.Sort(keys)
 	return &object{Kind: "Secret", Metadata: metadata{Name: secret.Metadata.Name, Namespace: secret.Metadata.Namespace}, SecretKeys: slices.Compact(keys)}

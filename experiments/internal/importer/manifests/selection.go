@@ -47,9 +47,9 @@ func (s *system) selection() selection {
 	return hostsNamed(names)
 }
 
-// nodeTerms combines nodeName, nodeSelector and required node affinity into selectors, of which a node must match
-// at least one. The result is never empty.
-func (p *podSpec) nodeTerms() (terms []selector) {
+// requiredNodeSelectors combines nodeName, nodeSelector and required node affinity into selectors, of which a node
+// must match at least one. The result is never empty.
+func (p *podSpec) requiredNodeSelectors() (terms []selector) {
 	if p.NodeName != "" { // which bypasses the scheduler
 		return []selector{{MatchExpressions: []expression{{hostLabel, "In", []string{string(p.NodeName)}}}}}
 	}
@@ -73,7 +73,7 @@ func (p *podSpec) nodeTerms() (terms []selector) {
 // hostsOf returns the names of the nodes that can run a pod: the matching Node objects, or else the hostnames that
 // the pod requires. It returns nil if they are unknown.
 func (c *cluster) hostsOf(p *podSpec) (names []string) {
-	terms := p.nodeTerms()
+	terms := p.requiredNodeSelectors()
 	for _, node := range c.objects["Node"] {
 		if p.tolerates(node) && slices.ContainsFunc(terms, func(t selector) bool { return t.matches(node.Metadata.Labels) }) {
 			names = append(names, node.Metadata.Name)
@@ -115,7 +115,7 @@ func (p *podSpec) tolerates(node *object) bool {
 // Negative requirements such as NotIn are ignored, because they say little about the remaining nodes.
 func (p *podSpec) labelledNodes() selection {
 	name, asked := "nodes", []string(nil)
-	for _, term := range p.nodeTerms() {
+	for _, term := range p.requiredNodeSelectors() {
 		for _, e := range term.MatchExpressions {
 			isPositive := e.Operator == "In" || e.Operator == "Exists"
 			if commonLabel.MatchString(e.Key) || !isPositive {

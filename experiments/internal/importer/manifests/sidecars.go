@@ -97,7 +97,7 @@ func (s *system) followWaypoints() {
 		callees = []*system{s}
 	}
 	if slices.ContainsFunc(callees, func(to *system) bool { return to.Product == "" && !to.hasWaypoint() }) {
-		s.Egress = workload.Direct
+		s.Egress = workload.Direct // no mesh rule applies to its calls
 	}
 }
 

@@ -57,6 +57,8 @@ func readMongoDB(n *yaml.Node, o *object) []*object {
 	return nil
 }
 
+// readRedisFailover reads a resource of Spotahome's operator, which prefixes its Sentinel Service with "rfs-" and its
+// Redis Service with "rfr-".
 func readRedisFailover(n *yaml.Node, o *object) []*object {
 	const usual = 3 // the operator's default for both Redis servers and Sentinels
 	spec := specOf[struct{ Redis, Sentinel podSet }](n)
@@ -75,29 +77,30 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 	return nil
 }
 
-// collapseUnreplicated counts pods that hold data as one machine if nothing replicates the data between them. For
+// countUnreplicatedAsOne counts pods that hold data as one machine if nothing replicates the data between them. For
 // example, a Deployment of three PostgreSQL pods is three unrelated databases, and provides no redundancy.
-func (s *system) collapseUnreplicated() {
+func (s *system) countUnreplicatedAsOne() {
 	hasStableNames := s.Operated || s.largestMember().Kind == "StatefulSet"
 	holdsData := s.Product != "" && s.Product != "memcached"
+	// KnowsPeers looks for any evidence of clustering, such as replication settings or Sentinels.
 	isUnreplicated := holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers()
 	if isUnreplicated {
 		s.note("no replication is configured between its pods, so they count as one machine")
 		s.Machines = 1
 	}
-	if s.hasOwnDatabase() {
+	if s.hasDatabasePerPod() {
 		s.note("each pod has a database of its own, so no pod can replace another, and they count as one machine")
 		s.Machines = 1
 		clear(s.autoscalers)
 	}
 }
 
-// hasOwnDatabase reports whether each pod of an application runs a database container whose data no other pod has.
+// hasDatabasePerPod reports whether each pod of an application runs a database container whose data no other pod has.
 // Caches do not count. The database must be recognized by its image, because a pooler listens on the same port.
-func (s *system) hasOwnDatabase() bool {
+func (s *system) hasDatabasePerPod() bool {
 	return s.Product == "" && slices.ContainsFunc(s.largestMember().pod().Containers, func(c container) bool {
-		program := workload.Identify(c.evidence())
-		return program.IsDatabase() && program.Sign == "" && !c.evidence().Elects(program.Product)
+		program := workload.Identify(c.programEvidence())
+		return program.IsDatabase() && program.Sign == "" && !c.programEvidence().Elects(program.Product)
 	})
 }
 

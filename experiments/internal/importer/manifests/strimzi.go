@@ -29,7 +29,7 @@ type strimziPart struct {
 	}
 }
 
-// readKafka reads a Strimzi Kafka resource. Its node pools and topics are added later, by completeKafka.
+// readKafka reads a Strimzi Kafka resource. Its node pools and topics are added later, by applyKafkaPoolsAndTopics.
 func readKafka(n *yaml.Node, o *object) []*object {
 	spec := specOf[struct{ Kafka, ZooKeeper strimziPart }](n)
 	config := spec.Kafka.Config
@@ -71,9 +71,9 @@ func (c *cluster) ofKafka(kafka *object, kind string) []*object {
 	})
 }
 
-// completeKafka applies the KafkaNodePools and KafkaTopics of a Strimzi cluster. Pools with brokers replace the
-// broker count of the Kafka resource.
-func (s *system) completeKafka() {
+// applyKafkaPoolsAndTopics applies the KafkaNodePools and KafkaTopics of a Strimzi cluster. Pools with brokers replace
+// the broker count of the Kafka resource.
+func (s *system) applyKafkaPoolsAndTopics() {
 	kafka := s.largestMember()
 	var brokers []*object
 	for _, pool := range s.cluster.ofKafka(kafka, "KafkaNodePool") {
@@ -81,6 +81,7 @@ func (s *system) completeKafka() {
 		if pool.replicas() == 0 {
 			continue
 		}
+		// Brokers that are also controllers rank highest, so one such pool decides.
 		s.Replication.Roles = max(s.Replication.Roles, pool.Replication.Roles)
 		member := *kafka
 		member.Spec.Controller.Replicas = pool.Spec.Controller.Replicas
@@ -90,7 +91,7 @@ func (s *system) completeKafka() {
 		brokers = append(brokers, &member)
 	}
 	if brokers != nil {
-		s.members = brokers
+		s.members = brokers // the objects whose pods make up the system
 	}
 	s.takeWeakestTopic(s.cluster.ofKafka(kafka, "KafkaTopic"))
 }

@@ -58,7 +58,7 @@ func (c *cluster) controllers() (all []*object) {
 	makers := slices.Concat(c.operatedObjects(), c.objects["DeploymentConfig"])
 	for _, kind := range slices.Concat(operatedKinds, controllerKinds) {
 		for _, o := range c.objects[kind] {
-			ref := o.Spec.Controller.WorkloadRef
+			ref := o.Spec.Controller.WorkloadRef // an Argo Rollout may take its pod template from a Deployment
 			if source := c.find(ref.Kind, o.Metadata.Namespace, ref.Name); source != nil && kind == "Rollout" {
 				rollout := *o
 				rollout.Spec.Controller.Template, rollout.Spec.Selector = source.Spec.Controller.Template, source.Spec.Selector
@@ -69,7 +69,7 @@ func (c *cluster) controllers() (all []*object) {
 			case taken[o], slices.ContainsFunc(makers, func(maker *object) bool { return maker.generated(o) }):
 			case isGenerated:
 				if !slices.ContainsFunc(all, func(owner *object) bool { return owner.selects(o) }) {
-					c.unread[kind]++
+					c.unread[kind]++ // its owner is not in the files; reported as "not read"
 				}
 			case kind == "Pod" && o.Metadata.Annotations.Hook != "": // it may have the labels of a service, but is not a replica
 				c.note(kind+" "+o.Metadata.Name, "ignored, because it is a Helm test or hook")
@@ -111,9 +111,9 @@ func (index labelIndex) candidates(s *selector) []*object {
 	return slices.MinFunc(lists, func(a, b []*object) int { return len(a) - len(b) })
 }
 
-// group creates the systems. Controllers that run the same program behind one Service, such as a stable and a
-// canary Deployment, form one system. Every other controller is a system by itself.
-func (c *cluster) group(controllers []*object) {
+// groupIntoSystems creates the systems. Controllers that run the same program behind one Service, such as a stable and
+// a canary Deployment, form one system. Every other controller is a system by itself.
+func (c *cluster) groupIntoSystems(controllers []*object) {
 	chosen := map[*object][]*object{} // the controllers that each Service selects
 	alone := map[*object]bool{}       // the controllers that have a Service to themselves
 	of := map[*object]*system{}       // the system of each controller
@@ -174,15 +174,15 @@ func (c *cluster) attachServices(chosen map[*object][]*object, of map[*object]*s
 				s.services, c.selected[service] = append(s.services, service), append(c.selected[service], s)
 			}
 		}
-		if chosen[service] == nil && service.Metadata.Name != "kubernetes" {
+		if chosen[service] == nil && service.Metadata.Name != "kubernetes" { // that one is the API server's
 			c.note("Service "+service.Metadata.Name, "ignored, because it selects no pods in the manifests")
 		}
 	}
 }
 
-// name registers the host names of each system and gives it a unique name. Duplicate names get the namespace as a
-// suffix, and then a number if necessary.
-func (c *cluster) name() {
+// nameSystems registers the host names of each system and gives it a unique name. Duplicate names get the namespace as
+// a suffix, and then a number if necessary.
+func (c *cluster) nameSystems() {
 	uses, taken := map[string]int{}, map[string]bool{}
 	for _, s := range c.systems {
 		for _, service := range s.services {
@@ -231,7 +231,7 @@ func (s *system) aliases() (all []string) {
 		}
 	}
 	for _, o := range slices.Concat(s.services, s.members) {
-		if len(s.cluster.selected[o]) < 2 {
+		if len(s.cluster.selected[o]) < 2 { // skips a Service that selects several systems
 			all = append(all, o.Metadata.Name)
 		}
 	}
@@ -241,15 +241,15 @@ func (s *system) aliases() (all []string) {
 	return append(all, s.largestMember().labels()["app"], s.largestMember().labels()["app.kubernetes.io/name"])
 }
 
-// describe writes the system's scenario keys. It runs last, when all objects are attached to their systems.
-func (s *system) describe() {
+// writeKeys writes the system's scenario keys. It runs last, when all objects are attached to their systems.
+func (s *system) writeKeys() {
 	if s.Product != "" {
-		s.describeStore()
+		s.writeStoreKeys()
 		return
 	}
 	k, policy := s.keys(), s.keys()
-	s.cpu(k)
-	s.mesh(k, policy)
+	s.writeCores(k)
+	s.writeIstioKeys(k, policy)
 	s.findPinnedGRPCChannels()
 	k.group("deploy", noShorthand, s.deploy())
 	s.autoscale(k)

@@ -44,12 +44,13 @@ func (k groupKind) String() string {
 	return k.kind
 }
 
-// mayServe reports whether an unread resource is likely to be a store or a workload, judging by its kind and
-// fields.
-func (k groupKind) mayServe(n *yaml.Node) bool {
+// mayBeStoreOrWorkload reports whether an unread resource is likely to be a store or a workload, judging by its kind
+// and fields.
+func (k groupKind) mayBeStoreOrWorkload(n *yaml.Node) bool {
 	if k.kind == "ServiceEntry" { // Istio's way to an outside host
 		return true
 	}
+	// translators has the kinds that the import can read. One of those, DeploymentConfig, matches auxiliaryKind.
 	isAuxiliary := auxiliaryGroup.MatchString(k.group) || auxiliaryKind.MatchString(k.kind) && translators[k] == nil
 	isCandidate := k.isCustom() && !isAuxiliary && !slices.Contains(partsOfStores, k)
 	if !isCandidate {
@@ -66,8 +67,8 @@ func (k groupKind) mayServe(n *yaml.Node) bool {
 
 const unreadKind = "unread resource"
 
-// unreadServer returns the placeholder for a resource for which mayServe is true.
-func unreadServer(k groupKind, name string) *object {
+// unreadPlaceholder returns the placeholder for a resource for which mayBeStoreOrWorkload is true.
+func unreadPlaceholder(k groupKind, name string) *object {
 	if !validObjectName.MatchString(name) {
 		name = "unnamed"
 	}
@@ -75,7 +76,8 @@ func unreadServer(k groupKind, name string) *object {
 }
 
 // askAboutUnread records a missing call for each part of the application that may be absent from the scenario, so that
-// no check passes on an incomplete model. The real caller is unknown, so they are attached to an entry point.
+// no expectation is reported as met on an incomplete model. The real caller is unknown, so they are attached to an
+// entry point: a service with external traffic, if there is one.
 func (c *cluster) askAboutUnread() {
 	services := slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Product != "" || s.Role.IsAuxiliary() })
 	if len(services) == 0 { // the importer moves the missing calls to a service
@@ -100,7 +102,7 @@ func (c *cluster) askAboutUnread() {
 		entry.Miss(workload.MissingCall{Name: "route-" + name, Why: fmt.Sprintf("a route leads to %q, whose pods are not in the files", name)})
 	}
 	for _, o := range c.objects["Service"] {
-		leadsOutside := o.Spec.Selector == nil && c.selected[o] == nil && o.Metadata.Name != "kubernetes"
+		leadsOutside := o.Spec.Selector == nil && c.selected[o] == nil && o.Metadata.Name != "kubernetes" // the API server's Service
 		if leadsOutside && !c.calledExternalServices[o] {
 			why := fmt.Sprintf("the Service %q points outside the cluster, and no setting shows who calls it", o.Metadata.Name)
 			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: why})

@@ -106,9 +106,9 @@ func (s *selector) UnmarshalYAML(n *yaml.Node) error {
 		return slices.Contains([]string{"matchlabels", "matchexpressions", "matchfields"}, key.Value)
 	}
 	if slices.ContainsFunc(n.Content, isField) {
-		return load(n, (*fields)(s))
+		return decodeYAML(n, (*fields)(s))
 	}
-	return load(n, &s.MatchLabels)
+	return decodeYAML(n, &s.MatchLabels)
 }
 
 // matches reports whether labels satisfy the selector. A nil selector matches nothing.

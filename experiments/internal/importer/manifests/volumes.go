@@ -22,7 +22,7 @@ var systemPath = regexp.MustCompile(`^/(etc|usr|lib|dev|proc|sys|run|tmp|var/(ru
 
 // keepsDataOnNode reports whether a pod has data that would not follow it to another node.
 func (s *system) keepsDataOnNode() bool {
-	if s.hasOwnDatabase() {
+	if s.hasDatabasePerPod() {
 		return true // like a standalone database pod, which is not rescheduled either
 	}
 	for _, v := range s.largestMember().pod().Volumes {
@@ -44,15 +44,16 @@ func (c *cluster) isLocal(claim storage) bool {
 	})
 }
 
-// askAboutInjected records missing calls for NFS mounts, and for secrets that Vault or a CSI driver injects.
-func (s *system) askAboutInjected(o *object) {
+// askAboutNFSAndInjectedSecrets records missing calls for NFS mounts, and for secrets that Vault or a CSI driver
+// injects.
+func (s *system) askAboutNFSAndInjectedSecrets(o *object) {
 	hasSecrets := false
 	for name := range o.podMetadata().Annotations.Others {
 		hasSecrets = hasSecrets || strings.HasPrefix(name, "vault.hashicorp.com/agent-inject-secret")
 	}
 	for _, v := range o.pod().Volumes {
 		hasSecrets = hasSecrets || strings.HasPrefix(v.CSI.Value.Driver, "secrets-store")
-		if v.NFS {
+		if v.NFS { // OtherStore is the kind for a store that nines has no model of
 			s.Miss(workload.MissingCall{Name: "nfs", Kind: workload.OtherStore, Why: "its pods mount an NFS server"})
 		}
 	}

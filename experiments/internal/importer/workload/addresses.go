@@ -55,9 +55,9 @@ var (
 	addressKey = regexp.MustCompile(`(` + addressEndings + `|server|broker|[_.-]node|seed|upstream|backend|target|service|sentinel|^-h|^--(replica|slave)of)s?$`)
 	// publicKey matches keys of addresses that are meant for browsers. See isForBrowsers.
 	publicKey = wordAmong(`public`)
-	// ignoredKey matches keys that requests do not depend on: telemetry, allow lists, listen addresses and
+	// nonDependencyKey matches keys that requests do not depend on: telemetry, allow lists, listen addresses and
 	// credentials.
-	ignoredKey = regexp.MustCompile(`xdebug|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
+	nonDependencyKey = regexp.MustCompile(`xdebug|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
 		`app(lication)?insights|new_?relic|posthog|pushgateway|kube-dns|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
@@ -76,7 +76,7 @@ var (
 
 // isAddress reports whether a key suggests an address that the workload calls.
 func isAddress(key string) bool {
-	return addressKey.MatchString(key) && !ignoredKey.MatchString(key) && !publicKey.MatchString(key)
+	return addressKey.MatchString(key) && !nonDependencyKey.MatchString(key) && !publicKey.MatchString(key)
 }
 
 // addresses returns the candidate addresses in a setting, in lower case. It skips comments and the credentials in
@@ -88,7 +88,7 @@ func (s Setting) addresses() (all []Address) {
 	if isInSecretFile {
 		return []Address{{Host: Unknown, key: bare}}
 	}
-	if ignoredKey.MatchString(key) && !s.isFile() {
+	if nonDependencyKey.MatchString(key) && !s.isFile() {
 		return nil
 	}
 	text := reference.ReplaceAllLiteralString(strings.ToLower(s.Value), Unknown)
@@ -134,7 +134,7 @@ func addressesIn(line, key string) (all []Address, next string) {
 			a.isCertainlyCalled = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
 			isMarked := a.isCertainlyCalled || hasPort || followsDirective || addressKey.MatchString(key)
 			isPlausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/")
-			isCalled := isPlausible && !ignoredKey.MatchString(key) && !a.isForBrowsers()
+			isCalled := isPlausible && !nonDependencyKey.MatchString(key) && !a.isForBrowsers()
 			if isCalled {
 				all = append(all, a)
 			}
@@ -151,7 +151,7 @@ func addressesIn(line, key string) (all []Address, next string) {
 // schemeOf returns the URL scheme at the end of the text before a host, or "" if the host is not in a URL.
 func schemeOf(before string) string {
 	switch {
-	case strings.HasSuffix(before, "@tcp("): // of Go's driver
+	case strings.HasSuffix(before, "@tcp("): // a DSN of Go's MySQL driver
 		return "mysql"
 	case !strings.HasSuffix(before, "://") && !strings.HasSuffix(before, ":///"):
 		return ""

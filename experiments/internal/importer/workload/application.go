@@ -10,7 +10,7 @@ var backingImage = imageAmong(`confluentinc/.*|debezium/.*|.*schema-registry|kaf
 
 // IsBacking reports whether a workload is a well-known server that applications call, and users do not.
 func (w Workload) IsBacking() bool {
-	image, _ := repository(w.Image)
+	image, _ := splitImage(w.Image)
 	return backingImage.MatchString(image)
 }
 

@@ -14,7 +14,7 @@ import (
 // workload. A link is an address that is displayed or listened on, but not called.
 
 // MissingCall is a possible dependency whose target is not in the files. It becomes an entry of missing-calls in
-// the scenario and a question for the user. Until it is answered, a check that would pass is undecided.
+// the scenario and a question for the user. Until it is answered, an expectation that would be met is undecided.
 type MissingCall struct {
 	Name string // of the setting or source, as missing-calls lists it
 	Why  string // a clause, such as "the host in DB_HOST is not in the files"
@@ -90,10 +90,10 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	}
 	w.knowsSentinels = w.knowsSentinels || slices.ContainsFunc(settings, Setting.mentionsSentinels)
 	w.Settings = append(w.Settings, settings[:min(len(settings), settingsMax)]...)
-	database := databaseIn(settings)
+	database := impliedDatabase(settings) // the product that DB_PORT, DB_DRIVER or the like implies
 	for _, s := range settings[:min(len(settings), settingsMax)] {
 		var last *Address // the setting's most recent unresolved dependency
-		isExplained := false
+		hasDependency := false
 		for _, a := range s.addresses() {
 			found, alias := resolve(a)
 			for _, to := range found {
@@ -107,10 +107,10 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 				}
 				last = &a
 			}
-			isExplained = isExplained || found != nil || last != nil
+			hasDependency = hasDependency || found != nil || last != nil
 		}
-		if !isExplained {
-			w.inferFromName(s)
+		if !hasDependency {
+			w.inferCallFromName(s)
 		}
 		w.inferObjectStore(s)
 	}
@@ -119,6 +119,7 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 // follow records the call for an address that resolved to a workload. It adds a question if the scenario will
 // misrepresent the call, for example because the target is excluded.
 func (w *Workload) follow(s Setting, a Address, to *Workload) {
+	// If the address looks like that of an API or store (IsOfBackend), requests may query the telemetry system.
 	mayNeedTelemetry := to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector")
 	// The Sentinels run in the target's pods, so only a Redis port or scheme suggests that they are bypassed.
 	mayBypassSentinels := to.Sentinels > 0 && a.storeByProtocol() != nil && !to.Operated
@@ -138,12 +139,12 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 	w.Call(to)
 	to.Replication.MajorityWrites = to.Replication.MajorityWrites || strings.Contains(s.Value, "w=majority")
 	if !w.Role.IsAuxiliary() {
-		to.isAddressed, to.calledAs = true, cmp.Or(to.calledAs, a.storeByProtocol())
+		to.isAddressedByOthers, to.calledAsStore = true, cmp.Or(to.calledAsStore, a.storeByProtocol())
 	}
 }
 
-// mayNeedTool reports whether a service has the address of a tool or load generator. Those are excluded from the
-// scenario, but this one may be a real service that was misclassified by its name.
+// mayNeedTool reports whether a service has the address of an admin tool or load generator. Those are excluded from
+// the scenario, but this one may be a real service that was misclassified by its name.
 func (w *Workload) mayNeedTool(a Address, to *Workload) bool {
 	isTool := to.Role == Tool || to.Role == Generator
 	isService := w.Role == Server || w.Role == Worker

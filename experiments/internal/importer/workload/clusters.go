@@ -14,8 +14,8 @@ import (
 // Kubernetes operator manages the workload. DoubtRedundancy records a question for the user about a possible single
 // point of failure.
 
-// memberWords tell the members of one cluster apart.
-const memberWords = "master primary leader arbiter " + replicaWords
+// memberRoleWords tell the members of one cluster apart.
+const memberRoleWords = "master primary leader arbiter " + replicaWords
 
 const replicaWords = "replica replicas slave follower secondary standby read"
 
@@ -23,15 +23,16 @@ const replicaWords = "replica replicas slave follower secondary standby read"
 const VotersLeast = 3
 
 // JoinClusters merges the workloads that form one store, such as a primary, its replicas and their Sentinels, and
-// redirects calls to the merged workload. It then sets [MissingCall.Likely], which needs the final names.
+// redirects calls to the merged workload. It then guesses the workload that each unresolved dependency means
+// ([MissingCall.Likely]), which needs the final names.
 //
-// A cluster is not merged if that would remove a workload that the user's corrections refer to, as reported by
-// isInUse.
+// A cluster is not merged if that would remove a workload that the user's corrections (the file of import --with)
+// refer to, as reported by isInUse.
 func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	for _, members := range clusters {
 		askAboutSentinels(all, members)
-		askAboutOtherMembers(all, members)
+		askAboutPostgresFailover(all, members)
 	}
 	headOf := map[string]string{}
 	for _, members := range clusters {
@@ -62,8 +63,8 @@ func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Worklo
 		}
 		slices.Sort(calls)
 		w.Calls = slices.Compact(calls)
-		w.guessTargets(joined)
-		w.countVoters(joined)
+		w.guessMissingTargets(joined)
+		w.countKafkaVoters(joined)
 	}
 	return joined, notes
 }
@@ -134,7 +135,9 @@ func (w *Workload) memberRank() int {
 // peer. The evidence is heuristic: similar names, and member having head's address. The relation is not symmetric.
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
+	// Products without a model share a kind, and only the field store tells them apart.
 	hasSameProduct := member.Product != "" && member.Product == head.Product && member.store == head.store
+	// IsCoordinator keeps Kafka's dedicated controllers apart from its brokers.
 	isAlike := hasSameProduct && member.IsCoordinator() == head.IsCoordinator() && !member.Replication.namesOtherReplicaSet(head.Replication)
 	// An operator's resource already describes its whole cluster.
 	mayJoin := (isWatched || isAlike) && member.Namespace == head.Namespace && !member.Operated && !head.Operated
@@ -160,7 +163,7 @@ func areOneStore(member, head *Workload) bool {
 func stem(name string) string {
 	var kept []string
 	for _, word := range wordsOf(name) {
-		if word = strings.TrimRight(word, "0123456789"); word != "" && !hasWord(memberWords+" sentinel", word) {
+		if word = strings.TrimRight(word, "0123456789"); word != "" && !hasWord(memberRoleWords+" sentinel", word) {
 			kept = append(kept, word)
 		}
 	}
@@ -183,6 +186,7 @@ func join(members []*Workload) Workload {
 	for _, w := range members[1:] {
 		whole.Aliases = slices.Concat(whole.Aliases, []string{w.Name}, w.Aliases)
 		whole.Replication.Quorum = max(whole.Replication.Quorum, w.Replication.Quorum)
+		// Kafka's process.roles, in rising order: broker, controller, both.
 		whole.Replication.Roles = max(whole.Replication.Roles, w.Replication.Roles)
 		whole.Replication.MajorityWrites = whole.Replication.MajorityWrites || w.Replication.MajorityWrites
 		whole.Calls = slices.Concat(whole.Calls, w.Calls)
@@ -202,7 +206,7 @@ func join(members []*Workload) Workload {
 	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isNeverPromoted })
 	sentinelsSurviveLoss := sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
 	whole.Failover = whole.Failover && !isManual || sentinelsSurviveLoss
-	whole.Pool = joinPools(members)
-	whole.shareControllerNodes()
+	whole.Pool = joinPools(members) // the nodes that it runs on
+	whole.colocateKafkaControllers()
 	return whole
 }

@@ -22,7 +22,7 @@ func Conclude(all []*Workload) {
 	dropSharedAddresses(all, named)
 	for _, w := range all {
 		if w.Product != "" {
-			w.clearStoreDependencies()
+			w.clearUnresolvedOfStore()
 			continue
 		}
 		w.callDependencies(named)
@@ -38,35 +38,35 @@ func Conclude(all []*Workload) {
 // reviseProgram corrects a guess from how the workload is called. A supposed job that receives requests is a
 // server, and an unknown server that is called with a store's protocol is that store.
 func (w *Workload) reviseProgram() {
-	isWanted := w.isAddressed || w.Exposed
+	receivesRequests := w.isAddressedByOthers || w.Exposed
 	isGuessedJob := w.Sign != "" && w.Role == Job
-	if isWanted && isGuessedJob {
+	if receivesRequests && isGuessedJob {
 		w.Role, w.Sign = Server, ""
-		if w.store != nil {
+		if w.store != nil { // the job's container looked like this store
 			w.Product = w.store.kind
 		}
 	}
 	isUnidentified := w.Product == "" && w.Role == Server
 	isLeaf := w.Calls == nil && w.Outside == nil // otherwise it may be a connection pooler
-	isStore := w.calledAs != nil && isUnidentified && isLeaf
+	isStore := w.calledAsStore != nil && isUnidentified && isLeaf
 	if isStore {
-		w.Program = Program{Product: w.calledAs.kind, Sign: "the address by which it is called", store: w.calledAs}
+		w.Program = Program{Product: w.calledAsStore.kind, Sign: "the address by which it is called", store: w.calledAsStore}
 	}
 }
 
-// reviseMailCatcher keeps a mail catcher only if a service sends mail to it, because it then represents a real
-// mail server. Its published ports and proxy routes serve only its developer UI, so they are dropped.
+// reviseMailCatcher keeps a fake mail server, such as MailHog, only if a service sends mail to it, because it then
+// represents a real one. Its published ports and proxy routes serve only its developer UI, so they are dropped.
 func (w *Workload) reviseMailCatcher(all []*Workload) {
 	w.Exposed, w.Published = false, false
 	hasSender := false
 	for _, caller := range all {
-		if caller.Role == Proxy || caller.Role.IsAuxiliary() {
+		if caller.Role == Proxy || caller.Role.IsAuxiliary() { // auxiliary: load generators, jobs, admin tools, telemetry
 			caller.Calls = slices.DeleteFunc(caller.Calls, func(name string) bool { return name == w.Name })
 		}
 		hasSender = hasSender || slices.Contains(caller.Calls, w.Name)
 	}
 	if !hasSender {
-		w.Role = Tool
+		w.Role = Tool // an admin tool, which the scenario omits
 	}
 }
 
@@ -130,9 +130,9 @@ func dropSharedAddresses(all []*Workload, named map[string]*Workload) {
 // dropExplainedHints removes each hint (see MissingCall.isHint) that a known store, another missing call or an
 // earlier hint accounts for. For example, DB_PASSWORD raises no question if the workload calls a database.
 func (w *Workload) dropExplainedHints(named map[string]*Workload) {
-	known := w.storesBehind(named)
+	known := w.calledPrograms(named)
 	for _, name := range w.Calls {
-		known = append(known, named[name].storesBehind(named)...) // as behind a pooler
+		known = append(known, named[name].calledPrograms(named)...) // as behind a pooler
 	}
 	for _, m := range w.MissingCalls {
 		if m.store != nil && !m.isHint {
@@ -150,8 +150,8 @@ func (w *Workload) dropExplainedHints(named map[string]*Workload) {
 	})
 }
 
-// storesBehind returns the programs that a workload calls.
-func (w *Workload) storesBehind(named map[string]*Workload) (all []Program) {
+// calledPrograms returns the programs that a workload calls, including external stores. A Sentinel counts as Redis.
+func (w *Workload) calledPrograms(named map[string]*Workload) (all []Program) {
 	for _, name := range w.Calls {
 		if to := named[name]; to.Role == Sentinel {
 			all = append(all, Program{Product: "redis"})
@@ -165,8 +165,8 @@ func (w *Workload) storesBehind(named map[string]*Workload) (all []Program) {
 	return all
 }
 
-// guessTargets sets Likely on each missing call that exactly one workload matches.
-func (w *Workload) guessTargets(all []Workload) {
+// guessMissingTargets sets Likely, the probable target, on each missing call that exactly one workload matches.
+func (w *Workload) guessMissingTargets(all []Workload) {
 	for i := range w.MissingCalls {
 		m := &w.MissingCalls[i]
 		var fitting []string
@@ -187,9 +187,9 @@ func (w *Workload) guessTargets(all []Workload) {
 // couldLeadTo reports whether a workload matches the missing call: by product for a store, and otherwise by name.
 func (m MissingCall) couldLeadTo(to *Workload) bool {
 	if m.store != nil {
-		return m.store.couldBe(to.Program) && to.Replication.Roles != OnlyControllers
+		return m.store.couldBe(to.Program) && to.Replication.Roles != OnlyControllers // clients call Kafka's brokers
 	}
-	if m.Kind == "" || to.Role.IsAuxiliary() {
+	if m.Kind == "" || to.Role.IsAuxiliary() { // Kind is "" if m is not about a single address
 		return false
 	}
 	subject := Subject(m.Name)
@@ -212,7 +212,8 @@ func OutsideName(setting string) string {
 }
 
 // KnowsFurtherStore reports whether the job w has the address of a store that is not among all, and that no
-// workload in all calls or has a question about.
+// workload in all calls or has a question about. An unknown address does not count if its store is one that a cloud
+// provider replicates, such as S3.
 func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
 	outside := slices.Clone(w.Outside)
 	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isProviderReplicated || m.isHint })

@@ -44,14 +44,14 @@ func (c Container) Elects(product string) bool {
 	if signs.program.MatchString(path.Base(c.Image) + " " + c.commandLine()) {
 		return true
 	}
-	image, _ := repository(c.Image)
+	image, _ := splitImage(c.Image)
 	isPlain := image == signs.plainImage || strings.HasSuffix(image, "library/"+signs.plainImage)
 	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.normalizedName() + "=" + s.Value) })
 }
 
-// askAboutOtherMembers raises a question for each caller that has the address of only one member of a PostgreSQL
+// askAboutPostgresFailover raises a question for each caller that has the address of only one member of a PostgreSQL
 // cluster with automatic failover.
-func askAboutOtherMembers(all []Workload, members []*Workload) {
+func askAboutPostgresFailover(all []Workload, members []*Workload) {
 	failsOver := len(members) > 1 && members[0].Product == "postgres" && members[0].Failover
 	if !failsOver {
 		return
@@ -65,10 +65,10 @@ func askAboutOtherMembers(all []Workload, members []*Workload) {
 	}
 }
 
-// clearStoreDependencies clears the unresolved dependencies of a store, because settings such as POSTGRES_PASSWORD
+// clearUnresolvedOfStore clears the unresolved dependencies of a store, because settings such as POSTGRES_PASSWORD
 // describe the store itself. If one of them is Patroni's etcd or ZooKeeper, it becomes an open question: without its
 // leader lock, the primary is demoted.
-func (w *Workload) clearStoreDependencies() {
+func (w *Workload) clearUnresolvedOfStore() {
 	const coordinators = "etcd zookeeper"
 	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return hasWord(coordinators, s.Product) })
 	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return hasWord(coordinators, m.Kind) && !m.isHint })

@@ -29,10 +29,10 @@ func KafkaRolesOf(roles string) KafkaRoles {
 	return OnlyControllers
 }
 
-// shareControllerNodes puts Kafka's combined brokers and controllers on one node pool if there are fewer than
+// colocateKafkaControllers puts Kafka's combined brokers and controllers on one node pool if there are fewer than
 // three controllers. One machine failure then takes down both a broker and the quorum that would replace it. With
 // more controllers the quorum survives, so separate machines give the same result.
-func (w *Workload) shareControllerNodes() {
+func (w *Workload) colocateKafkaControllers() {
 	hasFewVoters := w.Replication.Voters > 0 && w.Replication.Voters < VotersLeast
 	needsPool := w.Replication.Roles == Combined && hasFewVoters && w.Machines > 1
 	if needsPool && w.Pool == nil {
@@ -45,9 +45,9 @@ func (w *Workload) IsCoordinator() bool {
 	return w.Product == "zookeeper" || w.Product == "kafka" && w.Replication.Roles == OnlyControllers
 }
 
-// countVoters sets the number of a Kafka cluster's voters from the ZooKeeper or dedicated controllers that it
+// countKafkaVoters sets the number of a Kafka cluster's voters from the ZooKeeper or dedicated controllers that it
 // calls.
-func (w *Workload) countVoters(all []Workload) {
+func (w *Workload) countKafkaVoters(all []Workload) {
 	for i := range all {
 		other := &all[i]
 		isItsCoordinator := w.Product == "kafka" && other.IsCoordinator() && slices.Contains(w.Calls, other.Name)

@@ -53,8 +53,8 @@ type Program struct {
 const mailCatchers = `mailpit|mailhog|maildev|mailcatcher|smtp4dev`
 
 // imageRoles assigns roles by image name, without the tag. The names are from the vendors' manuals and Compose
-// files, or in common use. A gateway with its own database, such as Kong, is not a Proxy, because a proxy's store
-// hints are ignored.
+// files, or in common use. A gateway with its own database, such as Kong, is not a Proxy, because a proxy's settings
+// such as DB_PASSWORD are not taken as evidence of a store.
 var imageRoles = []struct {
 	role    Role
 	pattern *regexp.Regexp
@@ -110,8 +110,8 @@ func wordAmong(words string) *regexp.Regexp {
 	return regexp.MustCompile(`(^|[^a-z])(` + words + `)($|[^a-z])`)
 }
 
-// repository returns the name of an image, and its tag.
-func repository(image string) (name, tag string) {
+// splitImage returns the name of an image, and its tag.
+func splitImage(image string) (name, tag string) {
 	image, _, _ = strings.Cut(strings.ToLower(image), "@")
 	folder, name := path.Split(image)
 	name, tag, _ = strings.Cut(name, ":")
@@ -120,7 +120,7 @@ func repository(image string) (name, tag string) {
 
 // RoleOf returns the role that an image name implies, or Server.
 func RoleOf(image string) Role {
-	name, _ := repository(image)
+	name, _ := splitImage(image)
 	for _, known := range imageRoles {
 		if known.pattern.MatchString(name) {
 			return known.role
@@ -185,7 +185,7 @@ func (c Container) store() (found *store, sign string) {
 // storeOfImage recognizes a store by its image name, or by a tag that ends in the container's name, as in
 // demo:2.1-kafka.
 func (c Container) storeOfImage() *store {
-	name, tag := repository(c.Image)
+	name, tag := splitImage(c.Image)
 	names := []string{versionSuffix.ReplaceAllString(path.Base(serverSuffix.ReplaceAllString(name, "")), "")}
 	if strings.HasSuffix(tag, "-"+c.Name) {
 		names = append(names, c.Name)
@@ -218,7 +218,7 @@ const ambiguousPorts = "9092 9200"
 // signOf returns the strongest evidence that the container runs the store s, or "". hasVariable means that it sets
 // one of the store's server variables. hasAddress means that it has a store's address, which suggests a client.
 func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
-	image, _ := repository(c.Image)
+	image, _ := splitImage(c.Image)
 	names := wordsOf(c.Name + " " + path.Base(image))
 	hasProductName, hasDatabaseName := hasAnyWord(s.words, names), hasAnyWord("db database", names)
 	isNamedAsServer := hasProductName && !hasAddress
@@ -247,6 +247,6 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 // endsInProduct reports whether an image is named after the store s, like shop-postgres and redis-replica but
 // unlike mongo-express.
 func endsInProduct(image string, s *store) bool {
-	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return hasWord(memberWords+" db server custom", word) })
+	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return hasWord(memberRoleWords+" db server custom", word) })
 	return len(words) > 0 && hasWord(s.images, words[len(words)-1])
 }

@@ -54,14 +54,14 @@ func (r *Replication) Read(settings []Setting) {
 			}
 		}
 		if m := votersSetting.FindStringSubmatch(text); m != nil {
-			r.Voters = int64(strings.Count(m[1], "@"))
+			r.Voters = int64(strings.Count(m[1], "@")) // each voter is written as id@host:port
 		}
 		if m := setSetting.FindStringSubmatch(text); m != nil {
 			r.set = sha256.Sum256([]byte(m[1]))
 		}
 		r.isConfiguredArbiter = r.isConfiguredArbiter || text == "mongodb_replica_set_mode=arbiter"
 		r.isNeverPromoted = r.isNeverPromoted || manualSetting.MatchString(text)
-		for _, m := range rolesSetting.FindAllStringSubmatch(text, -1) { // a script may choose among several
+		for _, m := range rolesSetting.FindAllStringSubmatch(text, -1) { // a script may choose; max prefers both, then controller
 			r.Roles = max(r.Roles, KafkaRolesOf(m[1]))
 		}
 		r.QuorumQueues = r.QuorumQueues || quorumSetting.MatchString(text)

@@ -41,7 +41,7 @@ func (s Setting) isDependency(a Address) bool {
 	isNoHost := hasWord("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || isDatabaseFile
 	hasLocalScheme := hasAnyWord("file unix sqlite sqlite3", wordsOf(a.scheme))
 	switch {
-	case isNoHost, hasLocalScheme, ignoredKey.MatchString(a.Host):
+	case isNoHost, hasLocalScheme, nonDependencyKey.MatchString(a.Host):
 		return false
 	case a.storeByProtocol() != nil:
 		return true
@@ -52,14 +52,15 @@ func (s Setting) isDependency(a Address) bool {
 	case isWholeValue && a.IsLink():
 		return false
 	case strings.Contains(a.Host, Unknown):
+		// UnknownAddress marks a value from a Secret or ConfigMap key with a name such as "url".
 		isHiddenAddress := isAddress(a.key) && a.store() != nil || s.Value == UnknownAddress
 		return certainAddressKey.MatchString(a.key) || isWholeValue && isHiddenAddress
-	case strings.Contains(s.Value, "upstream "+a.Host): // a name within the file of nginx
+	case strings.Contains(s.Value, "upstream "+a.Host): // the name of an upstream block in nginx's configuration
 		return false
 	case a.scheme != "":
-		isProxied := strings.Contains(s.Value, "_pass "+a.scheme+"://"+a.Host)
+		isProxied := strings.Contains(s.Value, "_pass "+a.scheme+"://"+a.Host) // nginx's proxy_pass and the like
 		isInternal := !dottedHost.MatchString(a.Host) || isWholeValue && a.scheme == "http"
-		return isAddress(a.key) || isProxied || isInternal || a.IsOfBackend()
+		return isAddress(a.key) || isProxied || isInternal || a.IsOfBackend() // a backend is an API or store
 	case a.Port != "":
 		isVariableOrFlag := isWholeValue || strings.HasPrefix(a.key, "--")
 		looksLikeServer := a.IsOfBackend() || isUsualPort(a.Port)
@@ -97,6 +98,7 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 		about = cmp.Or(database, about)
 	}
 	call := MissingCall{Name: s.displayName(), Kind: "service", store: about}
+	// A store that its cloud provider replicates, such as S3, must not be modelled as one machine.
 	isExternalStore := about != nil && !about.isProviderReplicated && (dottedHost.MatchString(a.Host) || a.storeByProtocol() != nil)
 	switch {
 	case a.IsLocal():
@@ -123,8 +125,8 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 // hosts rather than dependencies of every request.
 const outsideMax = 10
 
-// databaseIn returns the product that a setting such as DB_PORT or DB_DRIVER implies, or nil.
-func databaseIn(settings []Setting) *store {
+// impliedDatabase returns the product that a setting such as DB_PORT or DB_DRIVER implies, or nil.
+func impliedDatabase(settings []Setting) *store {
 	for _, s := range settings {
 		if driverKey.MatchString(s.Name) {
 			if found := cmp.Or(storeAtPort(s.Value), storeNamed(stores, s.Value)); found != nil {
@@ -144,24 +146,24 @@ func (w *Workload) hint(s Setting, about *store) {
 	}
 }
 
-// inferFromName records a missing call or a hint for a setting whose name suggests a dependency, but whose value has
-// no address.
-func (w *Workload) inferFromName(s Setting) {
+// inferCallFromName records a missing call or a hint for a setting whose name suggests a dependency, but whose value
+// has no address.
+func (w *Workload) inferCallFromName(s Setting) {
 	key, about := s.normalizedName(), storeOfKey(s.normalizedName())
-	isAddressed := certainAddressKey.MatchString(key) && isAddress(key) && !uncalledAddressKey.MatchString(key)
+	namesCalledAddress := certainAddressKey.MatchString(key) && isAddress(key) && !uncalledAddressKey.MatchString(key)
 	unclear := MissingCall{Name: s.displayName(), Kind: "service", Why: "the host in " + s.displayName() + " is not in the files"}
 	switch {
 	case s.isFile() || noAddress.MatchString(s.Value):
 	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"), providerValue.MatchString(s.Value):
 		w.Miss(MissingCall{Name: s.displayName(), Why: s.displayName() + " refers to something that is not in the files"})
 	case about == nil:
-		if isAddressed && placeholder.MatchString(s.Value) {
+		if namesCalledAddress && placeholder.MatchString(s.Value) {
 			w.Miss(unclear)
 		}
-	case isAddressed && s.Value != "":
+	case namesCalledAddress && s.Value != "":
 		unclear.Kind, unclear.store = about.kind, about
 		w.Miss(unclear)
-	case isAddressed && genericDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
+	case namesCalledAddress && genericDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
 		s.Value == Unknown,
 		credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)

@@ -43,10 +43,10 @@ type Workload struct {
 	Image     string // or what it is built from
 	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
-	knowsOwnAddress bool   // its settings contain its own address, as a shared env file would
-	knowsSentinels  bool   // its settings mention Redis Sentinel
-	isAddressed     bool   // another workload has its address, not just a startup dependency on it
-	calledAs        *store // the store whose protocol its callers use, or nil
+	knowsOwnAddress     bool   // its settings contain its own address, as a shared env file would
+	knowsSentinels      bool   // its settings mention Redis Sentinel
+	isAddressedByOthers bool   // another workload has its address, not just a startup dependency on it
+	calledAsStore       *store // the store whose protocol its callers use, or nil
 }
 
 // Egress is how the calls of a workload reach their callees.
