@@ -76,7 +76,7 @@ func (c *Climb) confirmsEarly(end *Probe) bool {
 	}
 	best, next, _ := c.bracket()
 	nearLimit := end == best && c.isNarrow(best, next, ratioRough)
-	lacksWarmUp := c.steady != nil && (!end.warmUpKnown || end.samplesOutdated)
+	lacksWarmUp := c.steady != nil && (!end.warmUpKnown || end.samplesOutdated) // outdated: run with earlier settings
 	expensive := c.done > c.options.Work/expensiveDivisor
 	return nearLimit && lacksWarmUp && expensive
 }
@@ -104,7 +104,7 @@ func (c *Climb) isNarrow(best, next *Probe, ratio float64) bool {
 	if best == nil || next == nil {
 		return false
 	}
-	if next.Err != nil && strings.HasSuffix(c.limit.Path, ".open") {
+	if next.Err != nil && strings.HasSuffix(c.limit.Path, ".open") { // the searched setting is a request rate
 		ratio = ratioUnrunnable // the simulator's own limit is not worth locating exactly
 	}
 	consecutive := c.integer && next.Value == best.Value+1
@@ -146,6 +146,7 @@ func (c *Climb) choose() *Probe {
 func (c *Climb) workToDecide(p *Probe) int64 {
 	const closeCallFactor = 8 // about three more doublings of the runs; heuristic
 	for i, e := range p.Estimates {
+		// excess is by how much a value misses the goal, and is negative if it meets it.
 		goalInMiddleHalf := math.Abs(c.limit.Goals[i].excess(e.Value)) < (e.High-e.Low)/4
 		if goalInMiddleHalf && p.Runs > steadyFirst {
 			return closeCallFactor * c.nextLookWork(p)
@@ -229,7 +230,7 @@ func (c *Climb) add(value float64) *Probe {
 // exceeded by half.
 func (c *Climb) unconfirmed() *Probe {
 	best, next, between := c.bracket()
-	room := c.options.Work + year.WorkMin - c.done
+	room := c.options.Work + year.WorkMin - c.done // WorkMin: what a first yearly estimate may always spend
 	allMissed := best == nil && between == nil
 	if c.isNarrow(best, next, ratioMax) || allMissed {
 		room += c.options.Work / overrunDivisor

@@ -53,14 +53,14 @@ func (c *Candidate) gatherCaveats() {
 		all = append(all, c.Price.remarks...)
 	}
 	if c.File != nil {
-		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...)
+		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...) // inputs given as ranges were fixed at their middle
 		all = append(all, judge.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
 	if c.File != nil && all.Only(caveat.Unreached) == nil { // a yearly study reports this itself, for the workloads that it counts
 		all = append(all, judge.Unreached(c.File.Variants[0])...)
 	}
-	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked()
+	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked() // After("") joins them into a paragraph
 }
 
 // whyWithheld returns why the candidate must stay undecided whatever its estimates say, or "". An

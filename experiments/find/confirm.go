@@ -38,7 +38,7 @@ func (c *Climb) addShortcuts(p *Probe, effect judge.Effect) (taken bool) {
 		return false
 	}
 	for _, system := range p.File.Variants[0].Systems {
-		slow, ok := system.Options.(judge.Slow)
+		slow, ok := system.Options.(judge.Slow) // a system that offers shortcuts
 		cannotHelp := effect == judge.Helps && p.bottleneckElsewhere(system.Name)
 		if !ok || cannotHelp {
 			continue
@@ -75,8 +75,8 @@ func hasQuota(s *experiments.Scenario) bool {
 // saturated, so that scaling system up cannot help. Busy threads prove nothing, because they may be
 // waiting for a call to this very system.
 func (p *Probe) bottleneckElsewhere(system string) bool {
-	const nearlySaturated, lightlyUsed = 0.9, 0.5 // utilisations; heuristic
-	hasBottleneck := p.topUtilisation() > nearlySaturated && p.Busy[0].Kind != "threads"
+	const nearlySaturated, lightlyUsed = 0.9, 0.5                                        // utilisations; heuristic
+	hasBottleneck := p.topUtilisation() > nearlySaturated && p.Busy[0].Kind != "threads" // Busy lists resources, the busiest first
 	isBusy := slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > lightlyUsed })
 	return hasBottleneck && !isBusy
 }
@@ -118,7 +118,7 @@ const collapseFreeRuns = 96
 // to collapse. Healthy runs are so alike that their confidence interval does not reflect this risk.
 func (c *Climb) needsMoreRuns(p *Probe) bool {
 	mayBeLucky := c.metastable && p.Status == Met
-	smallSample := p.Runs < collapseFreeRuns && float64(p.Runs)*p.requests < requestsMax/2
+	smallSample := p.Runs < collapseFreeRuns && float64(p.Runs)*p.requests < requestsMax/2 // p.requests and its cap are per run
 	return mayBeLucky && smallSample
 }
 
@@ -133,7 +133,7 @@ func (c *Climb) confirmed(p *Probe) bool {
 		return true
 	}
 	hadFullRuns := c.steady == nil || p.warmUpKnown && !c.needsLongerRuns(p)
-	needsYear := p.Status == Met && c.overYears
+	needsYear := p.Status == Met && c.overYears // the goals must also hold over a year with the rare faults
 	return hadFullRuns && !needsYear
 }
 
@@ -174,7 +174,7 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 		pollsPerRun = 8 // most checks for a steady state per run length; heuristic
 	)
 	p.warmUpKnown = true
-	longest, measured := p.lengthForRequests(requestsMax), p.File.Variants[0].Window.From
+	longest, measuredFrom := p.lengthForRequests(requestsMax), p.File.Variants[0].Window.From
 	pilot := c.steadyCandidate(p, c.steady.loadStart, longest)
 	// The decoder rejects a run with too many steps of a load curve or occurrences of a fault.
 	for pilot.Err != nil && longest > shrink*p.Length {
@@ -195,11 +195,11 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 		For:     func(ahead judge.Prospect) judge.Pending { return p.pendingChange(s, ahead, w.Engine.Now()) },
 	}
 	for i := range s.Faults {
-		if f := &s.Faults[i]; f.IsAlways(s.Window) {
+		if f := &s.Faults[i]; f.IsAlways(s.Window) { // active for the whole run
 			wait.InForce = append(wait.InForce, f)
 		}
 	}
-	if err := w.Engine.Run(measured); err != nil {
+	if err := w.Engine.Run(measuredFrom); err != nil {
 		return refusing(err)
 	}
 	ahead, pending, err := judge.Settle(w, wait)
@@ -213,9 +213,9 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 			remedy = "To see the effect, use nines run with a larger measure.to."
 		}
 		p.whyUnconfirmed = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(roundedSeconds(waited.Seconds())), pending, remedy)
-	case w.Engine.Now() > measured:
+	case w.Engine.Now() > measuredFrom:
 		p.warmUp = roundedSeconds(waited.Seconds())
-		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p), min(ahead.Cycle, longest))
+		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p), min(ahead.Cycle, longest)) // Cycle: the period of any repeating behaviour
 		p.invalidate()
 	}
 	c.outlastBurst(p)

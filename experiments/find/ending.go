@@ -30,23 +30,23 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 	if w.Engine.Run(s.Window.To) != nil { // the same run succeeded before, so this is an interruption
 		return nil
 	}
-	ahead := judge.Look(w, sim.Start)
-	if w.Engine.Run(s.Window.End()) != nil {
+	ahead := judge.Look(w, sim.Start)        // each system's forecast (Outlook) of what can still change
+	if w.Engine.Run(s.Window.End()) != nil { // includes the drain: extra time for requests to finish
 		return nil
 	}
-	only := func(state, key string) caveat.List {
+	endedWith := func(state, key string) caveat.List { // key: the setting under measure to increase
 		return caveat.List{caveat.About(caveat.Unfinished, "measure."+key, sim.FormatDuration(s.Window.Length()), state)}
 	}
 	left := judge.BacklogOf(w, sim.Start)
-	if left.Undone() > inFlightMax {
-		return only(fmt.Sprintf("%.0f%% of the work is still queued in %s", 100*left.Undone(), judge.QuotedSystem(left.System)), "drain")
+	if left.Undone() > inFlightMax { // a larger share is unfinished than in a healthy run
+		return endedWith(fmt.Sprintf("%.0f%% of the work is still queued in %s", 100*left.Undone(), judge.QuotedSystem(left.System)), "drain")
 	}
 	if transient && endsFailing(w.Observe()) {
-		return only("most requests still fail", "to")
+		return endedWith("most requests still fail", "to")
 	}
 	for i, system := range s.Systems {
 		if o := ahead.Outlooks[i]; o.Counting && o.Metered { // an autoscaler or rate limit is still reacting to requests
-			return only(judge.QuotedSystem(system.Name)+" has not reached a steady state", "to")
+			return endedWith(judge.QuotedSystem(system.Name)+" has not reached a steady state", "to")
 		}
 		isOversold := func(g Goal) bool {
 			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
@@ -55,7 +55,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 		stocked, hasStock := w.Systems[i].Instance.(judge.Stocked)
 		mustSellOut := hasStock && slices.ContainsFunc(goals, isOversold)
 		if mustSellOut && !soldOut(stocked) {
-			return only(judge.QuotedSystem(system.Name)+" has not sold out", "to")
+			return endedWith(judge.QuotedSystem(system.Name)+" has not sold out", "to")
 		}
 	}
 	return nil

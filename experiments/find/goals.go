@@ -66,8 +66,10 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 	builtIn := judge.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
 	fulfilledMayDiffer := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
 		// Lost writes lower fulfilled only in runs that record histories. A year reports them separately.
-		faultsInRecordedRuns := len(s.Faults) > 0 && !yearly(s) && !s.Long()
+		faultsInRecordedRuns := len(s.Faults) > 0 && !yearly(s) && !s.Long() // Long: too many operations to record
+		// Stores returns the stores' measures of data loss, and Histories marks those that need the record.
 		loses := faultsInRecordedRuns && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
+		// A Flood is traffic that need not be served. Differs: fulfilled can differ from yield.
 		mayStayIncomplete := func(l experiments.Load) bool { return l.Open != nil && !l.Flood && judge.Differs(s, l.Name) }
 		return loses || slices.ContainsFunc(s.Loads, mayStayIncomplete)
 	})
@@ -96,7 +98,7 @@ func (w *wanted) addRules(variants []*experiments.Scenario) {
 				return !slices.ContainsFunc(other.Expectations, func(y experiments.Expectation) bool { return y.Text == x.Text })
 			}
 			sameMeasure := func(n *document.Node) bool { return n.Text == x.Text || strings.HasPrefix(n.Text, x.Expression.Text) }
-			forbidsLoss := judge.IsNever(x) && judge.IsLoss(x.Expression)
+			forbidsLoss := judge.IsNever(x) && judge.IsLoss(x.Expression) // as lost(db) = 0 does
 			switch {
 			case slices.ContainsFunc(w.written, sameMeasure): // already a goal
 			case forbidsLoss && !slices.ContainsFunc(variants, lacks):
@@ -108,11 +110,11 @@ func (w *wanted) addRules(variants []*experiments.Scenario) {
 	}
 }
 
-// of returns the goals of a design that was decoded with w.written as its expectations. zone is the
-// tolerance by which a design may miss a goal and still pass. Goal.own marks the scenario's invariants.
-func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
+// of returns the goals of a design that was decoded with w.written as its expectations. tolerance is
+// by how much a design may miss a goal and still pass. Goal.own marks the scenario's invariants.
+func (w wanted) of(design *experiments.File, tolerance float64) (goals []Goal) {
 	for i, x := range design.Variants[0].Expectations {
-		goals = append(goals, Goal{Expectation: x, zone: zone, own: i >= w.given})
+		goals = append(goals, Goal{Expectation: x, zone: tolerance, own: i >= w.given})
 	}
 	return goals
 }
@@ -161,13 +163,13 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.isFulfilled) {
 			continue
 		}
-		share, open := pooled(runs, i)
+		share, pending := pooled(runs, i)
 		if own := slices.IndexFunc(s.Measures, func(y experiments.Expression) bool { return y.Text == "yield("+m.Args["load"]+")" }); own >= 0 {
 			yield, _ = pooled(runs, own)
 		}
 		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
 			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown. This happens, for example, if nearly all requests are declined.")}
-		} else if fulfilledIsWorse(share+min(open, inFlightMax), yield) {
+		} else if fulfilledIsWorse(share+min(pending, inFlightMax), yield) {
 			return lowFulfilledCaveat(m.Text, share)
 		}
 	}
@@ -176,15 +178,15 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 
 // pooled returns the share that the measure in the given column has over all runs, and the share of
 // operations that are unfinished. Both are NaN if there were no operations.
-func pooled(runs []run.Run, column int) (share, open float64) {
+func pooled(runs []run.Run, column int) (share, pending float64) {
 	var all float64
 	for _, r := range runs {
 		q := r.Quantities[column]
 		share += float64(q.Num)
-		open += float64(q.Open)
+		pending += float64(q.Open)
 		all += float64(q.Den)
 	}
-	return share / all, open / all
+	return share / all, pending / all
 }
 
 // fulfilledIsWorse reports whether clearly more requests were left incomplete than failed outright.

@@ -31,7 +31,8 @@ const (
 
 // checkRunLength corrects the verdict of p for the bias of short runs. Runs start with empty queues,
 // which is optimistic, and with cold caches, which is pessimistic. It marks p as overloaded, or
-// withdraws the verdict and asks for longer runs, or leaves the verdict as it is.
+// withdraws the verdict and asks for longer runs, or leaves the verdict as it is. all holds the request
+// totals of its runs.
 func (c *Climb) checkRunLength(p *Probe, all requests) error {
 	openLoop := slices.ContainsFunc(p.File.Variants[0].Loads, func(l experiments.Load) bool { return l.Open != nil })
 	backlog := c.backlog(p)
@@ -43,7 +44,7 @@ func (c *Climb) checkRunLength(p *Probe, all requests) error {
 	}
 	needed := c.neededLength(p, all, openLoop)
 	// Closed-loop clients limit the requests in flight, but not the asynchronous work that they cause.
-	asyncBacklog := p.backlogIn != "" && p.requests >= requestsFirst/2
+	asyncBacklog := p.backlogIn != "" && p.requests >= requestsFirst/2 // backlogIn: the system that queues such work
 	mayGrowForever := p.backlogGrows && (openLoop || asyncBacklog)
 	if p.Status != Missed && mayGrowForever {
 		if p.provesOverload(backlog) {
@@ -91,7 +92,7 @@ func (c *Climb) neededLength(p *Probe, all requests, openLoop bool) time.Duratio
 func (p *Probe) provesOverload(backlog *judge.Backlog) bool {
 	// If nearly all work is unfinished, jobs may simply take longer than the run. Both are heuristics.
 	const undoneMin, undoneMax = 0.1, 0.9
-	fallsBehind := backlog.Undone() > undoneMin && backlog.Undone() < undoneMax
+	fallsBehind := backlog.Undone() > undoneMin && backlog.Undone() < undoneMax // the backlog's growth, as a share of the arrivals
 	obvious := p.backlogIn != "" && (p.topUtilisation() > saturated || fallsBehind)
 	conclusive := p.requests >= nearly*requestsFull || obvious
 	return backlog.Trend() >= judge.PilesUp && conclusive
@@ -128,7 +129,7 @@ func (c *Climb) backlog(p *Probe) *judge.Backlog {
 	for _, s := range p.samples {
 		all.Merge(s.backlog)
 	}
-	ignored := c.ignoreAsync && all.System != ""
+	ignored := c.ignoreAsync && all.System != "" // System is empty if the backlog is requests awaiting a response
 	p.backlogGrows = all.Trend() >= judge.Unclear && !ignored
 	p.backlogIn = ""
 	if p.backlogGrows {

@@ -92,7 +92,7 @@ var numberWithUnit = regexp.MustCompile(`^(\d+\.?\d*(?:e\d+)?)(\D*)$`)
 
 // Most prepares the search for the highest value of a path in a variant. It begins at the
 // value that the variant has. Of the options, Vary, Variant, Cost and Rescue are not used,
-// and a Work of 0 means 48 seconds of two cores. All its errors are the user's.
+// and a Work (the simulation limit) of 0 means about 48 seconds on two cores. Any error is a usage error.
 func Most(file *experiments.File, variant *experiments.Scenario, path string, o Options) (*Climb, error) {
 	const defaultWork = 48 * year.WorkPerSecond // the least that New allows a search by default
 	o.Cost, o.Variant = "", variant.Name
@@ -112,18 +112,18 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	if first.Err != nil {
 		return nil, first.Err
 	}
-	for _, x := range wanted.of(first.File, o.Zone) {
+	for _, x := range wanted.of(first.File, o.Zone) { // Zone: the tolerance by which a value may miss a goal
 		twoSided := x.Relation == "=" && x.Value != 0 && x.Value != 1 // "= 0" and "= 100%" act as bounds
 		if x.Not || twoSided {
 			return nil, fmt.Errorf("%q cannot be a goal for --most: want an upper or lower bound, such as 'latency(users, p99) < 200ms'", x.Text)
 		}
 		c.limit.Goals = append(c.limit.Goals, x)
-		if x.isLongTerm() {
+		if x.isLongTerm() { // it must hold indefinitely
 			c.rareFaults = rareRisks(variant)
 		}
 	}
 	c.integer = c.rejectsFractions()
-	c.plan()
+	c.plan() // sets c.steady, if runs can have a constant load
 	// A steady-state search whose goals are all on mean times skips the year, and reports the rare
 	// faults as excluded.
 	onlyMeanTimes := c.steady != nil && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
@@ -151,7 +151,7 @@ func (c *Climb) rejectsFractions() bool {
 // readStart sets the starting value and its unit from the scenario, and resolves synonyms in the
 // path. A value of 0 becomes 1, because the search moves by multiplying.
 func (c *Climb) readStart() error {
-	n, path := c.variant.Resolved, c.limit.Path
+	n, path := c.variant.Resolved, c.limit.Path // Resolved: the scenario's YAML, with defaults filled in
 	// meant is the path without synonyms. isMean: it names the mean of a distribution, as mttr does.
 	meant, isMean := c.options.meant(n, path)
 	steps := strings.Split(meant, ".")
@@ -206,7 +206,7 @@ func (c *Climb) startAtSetting() error {
 func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 	change := document.NewEntry(c.limit.Path, document.NewText(strconv.FormatFloat(value, 'f', -1, 64)+c.limit.Unit))
 	changes := slices.Clip(more)
-	if c.limit.Path != "" { // the climb inside a bySteadyLoad may have no path
+	if c.limit.Path != "" { // empty if the Climb only checks one design under a constant load
 		changes = append(changes, change)
 	}
 	changes = append(changes, document.NewEntry("measure.report", document.NewList()))
@@ -249,7 +249,7 @@ func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 }
 
 // explain fills in the Doubt, Remedy, Why and caveats of l. It makes l Undecided if an end of the
-// bracket is unconfirmed.
+// bracket is unconfirmed. between holds the probes inside the bracket.
 func (c *Climb) explain(l *Limit, between []*Probe) {
 	for _, p := range []*Probe{l.Best, l.Next} {
 		if p == nil || p.Err != nil {
@@ -269,7 +269,7 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 	if l.Status == Undecided && l.Doubt == "" {
 		l.Remedy = LargerBudget
 		if p != nil {
-			l.Remedy = cmp.Or(p.steadyFinding.remedy, l.Remedy)
+			l.Remedy = cmp.Or(p.steadyFinding.remedy, l.Remedy) // from the separate check under a constant load
 		}
 	}
 	if p != nil {
@@ -280,12 +280,13 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 			l.Why = "At " + p.Settings[0].Text + ": " + l.Why
 		}
 	}
-	bestRanAsWritten := l.Best != nil && c.steady == nil && !l.Best.Estimates[0].Computed
+	bestRanAsWritten := l.Best != nil && c.steady == nil && !l.Best.Estimates[0].Computed // Computed: calculated, not sampled
 	if bestRanAsWritten {
+		// unfinished warns if a run ends too early to show the outcome.
 		l.Best.uncounted = joinCaveats(l.Best.uncounted, unfinished(*l.Best.File.Variants[0], l.Goals, c.options))
 	}
 	if p = cmp.Or(l.Best, l.Next); p != nil {
-		l.remark(p.shortcutCaveat()...)
+		l.remark(p.shortcutCaveat()...) // lists settings that started runs in a long-term state, such as an exhausted quota
 	}
 }
 

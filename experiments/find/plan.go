@@ -33,7 +33,7 @@ type steady struct {
 // of requests. If that is at most a quarter longer than the current runs, it is not worth repeating
 // them, and their length is returned.
 func (s *steady) fullLength(p *Probe) time.Duration {
-	most := p.lengthForRequests(requestsFull)
+	most := p.lengthForRequests(requestsFull) // the usual cap; requestsMax is higher
 	if s.recurring {
 		most = p.lengthForRequests(requestsMax)
 	}
@@ -54,7 +54,7 @@ func (c *Climb) plan() {
 		return
 	}
 	beyond := "In a longer run, a queue may keep growing."
-	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil {
+	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil { // a separate check under a constant load applies
 		beyond = "At each value, the design must also sustain a constant load at the mean rate."
 	}
 	c.limit.remark(caveat.New(caveat.ShortRuns, nil, sim.FormatDuration(v.Window.Length()), beyond))
@@ -111,8 +111,8 @@ func (c *Climb) planSteady() {
 		if f.Follows != "" {
 			first = v.Fault(f.Follows)
 		}
-		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; {
-		case slices.Contains(c.rareFaults, first.Name): // left to overYear
+		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; { // Until: when it stops recurring
+		case slices.Contains(c.rareFaults, first.Name): // simulated separately, over a year
 		case recurs || first.IsAlways(v.Window):
 			s.loadStart = max(s.loadStart, time.Duration(first.At))
 			s.recurring = s.recurring || recurs
@@ -159,7 +159,7 @@ func (c *Climb) steadyCandidate(p *Probe, from, length time.Duration) *Candidate
 	drain := p.drain
 	hasAsyncWork := judge.Defers(c.variant)
 	if hasAsyncWork && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
-		drain = max(drain, c.variant.Window.Drain) // a measure such as stuck relies on the scenario's drain time
+		drain = max(drain, c.variant.Window.Drain) // a system's measure, such as a saga's stuck orders, relies on the scenario's drain time
 	}
 	if drain > 0 {
 		changes = append(changes, text("measure.drain", drain))
@@ -170,7 +170,7 @@ func (c *Climb) steadyCandidate(p *Probe, from, length time.Duration) *Candidate
 	one := c.candidate(p.Value, changes)
 	if one.Err == nil {
 		s := one.File.Variants[0]
-		flattenLoads(s, c.variant, c.steady.atPeak)
+		flattenLoads(s, c.variant, c.steady.atPeak) // gives each workload a constant rate
 		for _, name := range c.steady.disabled {
 			s.Fault(name).At = s.Window.End().Add(time.Hour)
 		}

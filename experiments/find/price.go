@@ -27,7 +27,7 @@ type Price struct {
 
 	remarks     caveat.List    // Remarks as values
 	bounds      stats.Interval // the wider confidence interval that comparisons use
-	byRun       []float64      // one value per run, for paired comparisons; may be nil (see byMeasures.parts)
+	byRun       []float64      // one value per run, for paired comparisons; may be nil (see byMeasures.costPerRun)
 	work, looks int64          // simulated events and calls of meter.read so far
 }
 
@@ -74,8 +74,8 @@ func (o Options) metered(file, plain *experiments.File, d design, goals []*docum
 
 // read implements meter. It returns a refusal if the formula has no finite value.
 func (m *byMeasures) read(confidence float64) (p Price, fresh int64, err error) {
-	s, had := m.file.Variants[0], len(*m.kept)
-	r, o, err := m.execute(max(m.least(), 2*m.runs))
+	s, had := m.file.Variants[0], len(*m.kept)       // kept: the runs made so far
+	r, o, err := m.execute(max(m.least(), 2*m.runs)) // least: the runs of a first look
 	if err != nil {
 		return p, 0, err
 	}
@@ -85,12 +85,12 @@ func (m *byMeasures) read(confidence float64) (p Price, fresh int64, err error) 
 	m.runs = o.Replications
 	plan := run.NewPlan(m.file, o)
 	plan.Confidence = confidence
-	p = Price{Interval: m.over(r), bounds: m.over(plan.SumUp(r.Runs)), work: int64(r.Events) + m.runs*runWork}
+	p = Price{Interval: m.costInterval(r), bounds: m.costInterval(plan.SumUp(r.Runs)), work: int64(r.Events) + m.runs*runWork}
 	if math.IsNaN(p.Value) || math.IsInf(p.Value, 0) {
 		return p, fresh, refusal{fmt.Errorf("the cost has no value in %d runs", m.runs)}
 	}
-	p.byRun = m.parts(r)
-	if year.HasRisks(s) {
+	p.byRun = m.costPerRun(r)
+	if year.HasRisks(s) { // some fault has a failure rate
 		p.remarks = caveat.List{caveat.New(caveat.ShortCostRuns, nil, sim.FormatDuration(s.Window.Length()))}
 		p.Remarks = p.remarks.Strings()
 	}
@@ -120,9 +120,9 @@ func (m *byMeasures) intervals(r *run.Result) (all []stats.Interval, values []fl
 	return all, values
 }
 
-// over returns the cost, and its range over all combinations of the measures' confidence bounds.
+// costInterval returns the cost, and its range over all combinations of the measures' confidence bounds.
 // This assumes that the formula is monotonic in each measure.
-func (m *byMeasures) over(r *run.Result) stats.Interval {
+func (m *byMeasures) costInterval(r *run.Result) stats.Interval {
 	all, values := m.intervals(r)
 	cost := m.compute(values)
 	low, high := cost, cost
@@ -139,20 +139,20 @@ func (m *byMeasures) over(r *run.Result) stats.Interval {
 	return stats.Interval{Value: stats.Round(cost), Low: stats.Round(low), High: stats.Round(high), N: m.runs}
 }
 
-// parts linearises the cost formula (the delta method). It returns one value per run, such that
+// costPerRun linearises the cost formula (the delta method). It returns one value per run, such that
 // their mean is the cost and their variance approximates that of the cost. It returns nil if some
 // measure is not a mean or ratio over all runs.
-func (m *byMeasures) parts(r *run.Result) []float64 {
+func (m *byMeasures) costPerRun(r *run.Result) []float64 {
 	all, values := m.intervals(r)
 	cost := m.compute(values)
-	parts := slices.Repeat([]float64{cost}, len(r.Runs))
+	costs := slices.Repeat([]float64{cost}, len(r.Runs))
 	for j, x := range all {
 		i, factor := m.column(j)
 		metric, unit := r.Variants[0].Metrics[i], m.measures[j].Unit()
 		// Computed: the value does not come from sampling. Repeats: equal runs imply an exact value, which
 		// is not so for the frequency or duration of an event.
 		fromEveryRun := !metric.Computed && unit.Repeats() && metric.Runs >= m.runs
-		if !fromEveryRun || m.file.Variants[0].Window.FindWarmup {
+		if !fromEveryRun || m.file.Variants[0].Window.FindWarmup { // each measure then detects its own warm-up
 			return nil
 		}
 		if x.High == x.Low {
@@ -164,20 +164,20 @@ func (m *byMeasures) parts(r *run.Result) []float64 {
 		slope := (m.compute(values) - cost) / step
 		values[j] = x.Value
 		for k, deviation := range deviations(r.Runs, i, unit) {
-			parts[k] += float64(slope * factor * deviation)
+			costs[k] += float64(slope * factor * deviation)
 		}
 	}
-	if math.IsNaN(stats.Sum(parts)) {
+	if math.IsNaN(stats.Sum(costs)) {
 		return nil
 	}
-	return parts
+	return costs
 }
 
 // deviations returns by how much each run pulls the i-th measure away from its pooled value.
 func deviations(runs []run.Run, i int, unit experiments.Unit) []float64 {
 	nums, dens := make([]float64, len(runs)), make([]float64, len(runs))
 	for k, one := range runs {
-		if nums[k], dens[k] = one.Quantities[i].Parts(); !unit.Weighted() {
+		if nums[k], dens[k] = one.Quantities[i].Parts(); !unit.Weighted() { // runs count equally, not by their denominators
 			dens[k] = 1
 		}
 	}
@@ -190,8 +190,8 @@ func deviations(runs []run.Run, i int, unit experiments.Unit) []float64 {
 
 // Limits on the effort to rank measured costs. Both are heuristics.
 const (
-	priceLooksMax = 7    // the first look and six doublings
-	priceZone     = 0.01 // costs that are known to differ by less than this share get no more runs
+	priceLooksMax  = 7    // the first look and six doublings
+	priceTolerance = 0.01 // costs that are known to differ by less than this share get no more runs
 )
 
 // priceConfidence returns the confidence level of one cost comparison. The allowed probability of a
@@ -237,10 +237,10 @@ func (s *Search) toPrice() (least *Candidate) {
 	if i := slices.IndexFunc(s.valid, func(c *Candidate) bool { return c.Err == nil && c.Unpriced() }); i >= 0 {
 		return s.valid[i]
 	}
-	best := answer(s.ranked(), s.goals).Best
+	best := answer(s.ranked(), s.goals).Best // the cheapest candidate that meets the goals
 	for _, rival := range s.rivals(best) {
-		d, zone := s.costDifference(rival, best), priceZone*math.Abs(best.Cost)
-		if -zone < d.Low && d.High < zone {
+		d, tolerance := s.costDifference(rival, best), priceTolerance*math.Abs(best.Cost)
+		if -tolerance < d.Low && d.High < tolerance {
 			continue
 		}
 		behind := rival

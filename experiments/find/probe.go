@@ -142,7 +142,7 @@ func (c *Climb) firstLength(p *Probe) time.Duration {
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
-		if l.Open != nil && !endsEarly(*c.variant.Load(l.Name), c.variant) {
+		if l.Open != nil && !endsEarly(*c.variant.Load(l.Name), c.variant) { // open-loop, and lasts for the whole run
 			rate += l.Open.PerSecond
 		}
 	}
@@ -180,7 +180,7 @@ func (c *Climb) look(p *Probe) error {
 		return refusal{p.Err}
 	}
 	s, had := p.File.Variants[0], len(p.samples)
-	s.Series, s.Window.Steady = nil, false // the intervals are over runs, never over batches
+	s.Series, s.Window.Steady = nil, false // no data for figures; confidence intervals are over runs, not batch means
 	judge.Follow(s)                        // track asynchronous work, to measure the backlog
 	more := make([]sample, max(steadyFirst, had))
 	err := parallel.Each(len(more), c.options.Workers, func(i int) (err error) {
@@ -223,6 +223,7 @@ func (c *Climb) judge(p *Probe) error {
 	p.Yield = 1 - all.errorRate()
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
+	// Caveats on impact that no goal measures, such as requests whose work was never completed.
 	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...)
 	collapse := r.Variants[0].Collapse
 	metastable := collapse != nil && collapse.Tipping // some runs collapsed, and others did not
@@ -230,7 +231,7 @@ func (c *Climb) judge(p *Probe) error {
 	c.metastable = c.metastable || metastable
 
 	switch lacking := c.estimateGoals(p, r, o); {
-	case len(c.limit.Goals) == 0: // a bySteadyLoad that checks only the backlog
+	case len(c.limit.Goals) == 0: // the Climb only checks that no backlog grows
 		p.Status = Met
 	case lacking == nil:
 		p.Status = p.Candidate.judge(c.limit.Goals)
@@ -259,22 +260,24 @@ func (c *Climb) judge(p *Probe) error {
 // whose measure has no value in r.
 func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking error) {
 	p.Estimates = nil
-	p.undecidable = p.Runs >= steadyFirst<<looksMax
+	p.undecidable = p.Runs >= steadyFirst<<looksMax // the runs have been doubled as often as allowed
 	for _, g := range c.limit.Goals {
+		// drains: later runs may wait longer for asynchronous work to finish.
 		t := &byRuns{file: p.File, drains: c.steady != nil || p.steadyCheck != nil}
 		// A few identical runs prove little, unless the bound comes from the number of requests.
 		boundByRequests := c.steady != nil && g.Expression.Unit() == experiments.Share
 		// g.own marks an invariant of the scenario that the user did not name as a goal.
-		early := !g.own && p.Runs < 2*steadyFirst && !boundByRequests
-		e, err := t.estimate(g, r, o, early, probeConfidence)
+		tooFewRuns := !g.own && p.Runs < 2*steadyFirst && !boundByRequests
+		e, err := t.estimate(g, r, o, tooFewRuns, probeConfidence)
 		if c.steady != nil && e.Unseen > 0 { // the bound allows for unobserved failures; a caveat on the number of runs would mislead
 			e.forgetRemarks()
 		}
 		if err == nil && refutes(g, t.values) {
-			e.bounds.High = min(e.bounds.High, e.Value)
+			e.bounds.High = min(e.bounds.High, e.Value) // bounds is the confidence interval that decides the verdict
 		}
 		p.Estimates = append(p.Estimates, e)
 		lacking = cmp.Or(lacking, err)
+		// Computed: calculated, not sampled. final: no further look can decide the goal.
 		if cannotImprove := e.Computed || e.final; cannotImprove && e.status(g) == Undecided {
 			p.undecidable = true
 		}

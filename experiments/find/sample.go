@@ -115,6 +115,7 @@ func busySeconds(w *experiments.World) (all []Resource) {
 	}
 	for _, system := range w.Systems {
 		var array time.Duration
+		// A system with components, such as the disks of a RAID, has Composed options and an Assembly instance.
 		composed, has := w.Scenario.System(system.Name).Options.(experiments.Composed)
 		if parts, ok := system.Instance.(experiments.Assembly); ok && has {
 			for i := range composed.Components() {
@@ -133,7 +134,7 @@ func busySeconds(w *experiments.World) (all []Resource) {
 }
 
 // busiestTenant returns the system whose cores have been busiest on a host. It returns "" unless
-// tenants do all of the host's work.
+// its tenants, the processes placed on it, do all of the host's work.
 func busiestTenant(w *experiments.World, host *nodes.Node) (name string) {
 	if host.Worked() > 0 || host.TenantsWorked() == 0 {
 		return ""
@@ -173,7 +174,7 @@ func connections(seen *experiments.Observation) (all []Resource) {
 		all = append(all, Resource{System: u.From, Kind: u.To + " pool", Utilisation: float64(q.Num) / max(1, float64(q.Den))})
 	}
 	for _, u := range seen.Servers {
-		taken := &u.Busy
+		taken := &u.Busy // connections that carry a request; Open includes idle ones
 		if slices.ContainsFunc(seen.Occurrences, func(c experiments.Occurrence) bool {
 			return c.System == u.System && c.Event == nodes.TooManyConnections.Name
 		}) {
@@ -182,7 +183,7 @@ func connections(seen *experiments.Observation) (all []Resource) {
 		if u.Max > 0 {
 			all = append(all, Resource{System: u.System, Kind: "connections", Machine: u.Machine, Utilisation: float64(taken.Integral(windows)) / length / float64(u.Max)})
 		}
-		if u.Active > 0 {
+		if u.Active > 0 { // the limit on concurrent queries
 			all = append(all, Resource{System: u.System, Kind: "query slots", Machine: u.Machine, Utilisation: float64(u.Running.Integral(windows)) / length / float64(u.Active)})
 		}
 	}

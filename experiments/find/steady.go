@@ -85,12 +85,13 @@ func meanRate(o *workloads.Open) float64 {
 	if c := o.Curve; c != nil {
 		sum, end := 0.0, c.Period
 		for _, l := range slices.Backward(c.Levels) {
-			sum, end = sum+float64(l.Share*(end-l.At).Seconds()), l.At
+			sum, end = sum+float64(l.Share*(end-l.At).Seconds()), l.At // from At on, the rate is this Share of PerSecond
 		}
 		rate *= sum / c.Period.Seconds()
 	}
 	for _, s := range o.Surges {
 		if s.Every > 0 {
+			// In each period Every, the rate is multiplied by Times for the duration For.
 			rate *= 1 + (s.Times-1)*s.For.Seconds()/s.Every.Seconds()
 		}
 	}
@@ -98,11 +99,11 @@ func meanRate(o *workloads.Open) float64 {
 }
 
 // bySteadyLoad checks that a design which meets its goals in the scenario's own runs also meets
-// them indefinitely under a constant load. It reuses the steady-state runs of a Climb, with a
-// single probe and no bisection.
+// them indefinitely under a constant load. It reuses the steady-state runs of a Climb (the search for
+// the highest value of a setting), with a single probe and no bisection.
 type bySteadyLoad struct {
 	climb *Climb
-	value float64 // of the path, if the climb has one
+	value float64 // of the searched setting (the climb's Path), if there is one
 	probe *Probe  // nil before the first check
 }
 
@@ -120,6 +121,7 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 		// A count of 0 means the same in runs of any length. Load alone can lose only queued work.
 		zeroCount := g.isLongTerm() && g.never() && g.Expression.Unit() == experiments.Count
 		loadCanViolate := zeroCount && (hasAsyncWork || !judge.IsLoss(g.Expression))
+		// dependsOnRun: the goal's meaning depends on the run length or on a one-off fault.
 		steady := !g.own && !g.dependsOnRun(v) && g.Expression.Unit() != experiments.Judgement
 		applies := loadCanViolate || steady
 		if goesOn && applies {
@@ -145,8 +147,10 @@ func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.
 		return nil
 	}
 	c := t.climb
-	c.options.AssumeRates = false // the design already has them, and steady-state runs disable them
+	c.options.AssumeRates = false // the design already has the faults with assumed rates, and steady-state runs disable them
 	c.options.Work /= int64(min(len(s.valid), few))
+	// Of a workload's measures, only fulfilled (the share of requests whose work completes) makes a
+	// backlog of asynchronous work count as overload.
 	c.ignoreAsync = g.Expression.Args["load"] != "" && !g.isFulfilled()
 	c.rareFaults = rareRisks(v)
 	c.planSteady()
@@ -326,7 +330,7 @@ func (c *Climb) lookAsWritten(p *Probe) (err error) {
 	}
 	if p.steadyFinding.status != Undecided {
 		if s := p.File.Variants[0]; p.hasUnfinishedWork() && s.Window.Drain < drainMax {
-			s.Window.Drain, p.samples, p.work = longerDrain(s), nil, 0
+			s.Window.Drain, p.samples, p.work = longerDrain(s), nil, 0 // start again, with more time for that work to finish
 		}
 		if err := c.look(p); err != nil {
 			return err
@@ -355,7 +359,7 @@ func (c *Climb) lookAsWritten(p *Probe) (err error) {
 		about = max(0, slices.IndexFunc(c.limit.Goals, Goal.isFulfilled))
 	}
 	for i := range p.Estimates {
-		if e := &p.Estimates[i]; e.LongRun != "" {
+		if e := &p.Estimates[i]; e.LongRun != "" { // the long-term verdict from an earlier look
 			e.LongRun, e.Why = "", ""
 		}
 	}

@@ -35,7 +35,7 @@ func rareRisks(s *experiments.Scenario) (names []string) {
 		if !isRisk {
 			continue
 		}
-		if f.At >= s.Window.To || cmp.Or(f.Life, f.Every).Mean() > float64(s.Window.Length()) {
+		if f.At >= s.Window.To || cmp.Or(f.Life, f.Every).Mean() > float64(s.Window.Length()) { // time to failure, or else period
 			names = append(names, f.Name)
 		}
 	}
@@ -60,7 +60,7 @@ type byYear struct {
 	rule     int   // index of the goal among the study's Rules; unused for an availability goal
 	seen     int64 // the study's work when this goal last looked at it
 	borrowed int64 // the part of seen that other goals paid for
-	caveat   bool  // no goal is on fulfilled, so a low value of it needs a caveat
+	caveat   bool  // no goal is on fulfilled (the share of requests whose work completes), so a low value needs a caveat
 
 	quota        *bySteadyLoad // nil unless the design has a quota that may run out
 	quotaFinding finding       // the result of that check
@@ -87,9 +87,9 @@ func (s *Search) years(scenario *experiments.Scenario) []*byYear {
 		all[i] = &byYear{sharedYear: first, rule: len(first.options.Rules), caveat: caveat}
 		repeatsTarget := i > 0 && sameTarget(s.goals[i-1], g)
 		switch t := all[i]; {
-		case g.Yearly && repeatsTarget:
+		case g.Yearly && repeatsTarget: // Yearly: an availability goal that the study estimates
 			t.sharedYear = all[i-1].sharedYear
-			t.options.Of = year.Both
+			t.options.Of = year.Both // yield and fulfilled
 		case g.Yearly:
 			if first.options.Goal > 0 {
 				t.sharedYear = &sharedYear{search: s, scenario: scenario}
@@ -117,11 +117,12 @@ func (t *byYear) stale() bool { return t.seen < t.work }
 func (t *byYear) advance() (spent int64, err error) {
 	switch o, with := t.search.options, t.options; {
 	case t.study == nil:
+		// Rescue is how long an operator takes to end an overload collapse or restart a stuck service.
 		with.Seed, with.Rescue, with.Workers, with.Interrupted = o.Seed, o.Rescue, int(o.Workers), o.Interrupted
 		with.Progress = func(done int64) { t.search.progress(done - t.work) }
 		with.Work = max(1, o.Work/int64(min(len(t.search.valid), few)))
 		t.study, err = year.New(t.scenario, with)
-		if short, ok := errors.AsType[*year.Shortfall](err); ok && short.Needs <= t.search.room() {
+		if short, ok := errors.AsType[*year.Shortfall](err); ok && short.Needs <= t.search.room() { // room: the work left for first looks
 			with.Work = short.Needs
 			t.study, err = year.New(t.scenario, with)
 		}
@@ -145,7 +146,7 @@ func (t *byYear) result(g Goal, confidence float64) *year.Result {
 	return r
 }
 
-// look implements trial for an availability goal. The lower bound used for the verdict includes the
+// look advances the study and estimates an availability goal. The lower bound used for the verdict includes the
 // downtime that failures too rare to be sampled could add. After an interruption it returns the
 // estimate so far together with the error.
 func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
@@ -170,8 +171,8 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if worst := r.Modes[0]; worst.BadMinutes.Value > 0 {
 		e.Mode = &worst
 	}
-	e.remark(whole.Caveats.Without(caveat.CanCollapse, caveat.Difference)...)
-	if r.Unknown.What != "" {
+	e.remark(whole.Caveats.Without(caveat.CanCollapse, caveat.Difference)...) // uncounted reports these two
+	if r.Unknown.What != "" {                                                 // describes time that the trials did not cover
 		e.remark(caveat.New(caveat.NotSimulated, nil, r.Unknown.What))
 	}
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
@@ -201,14 +202,15 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
 }
 
-// minus implements trial. It converts the paired difference from minutes to a share of the year.
+// minus returns the paired difference between two candidates, converted from minutes to a share of the year.
 func (t *byYear) minus(other trial) stats.Interval {
 	d := year.Difference(t.study, other.(*byYear).study, stats.Confidence)
 	return stats.Interval{Value: d.Value / year.Minutes, Low: d.Low / year.Minutes, High: d.High / year.Minutes}
 }
 
-// check implements longRun: it evaluates over a year a goal whose estimate comes from ordinary
-// runs. If the year cannot be simulated, the finding is undecided and final.
+// check evaluates over a year a goal whose estimate comes from ordinary
+// runs. If the year cannot be simulated, the finding is undecided and final. more asks for further
+// trials, if this goal has seen all that the study has.
 func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err error) {
 	if exhausted, err := t.quotaRunsOut(); exhausted || err != nil {
 		return t.quotaFinding, err
@@ -260,8 +262,8 @@ func ruleText(g Goal, r year.Rule, status Status) string {
 	return strings.TrimSpace(text + ". " + r.Why)
 }
 
-// overYear re-evaluates p, which meets the goals without the rare faults, over a year with them. A
-// miss changes its Status; an undecided goal sets p.whyUnconfirmed.
+// overYear re-evaluates p, a value of the searched setting that meets the goals without the rare faults,
+// over a year with them. A miss changes its Status; an undecided goal sets p.whyUnconfirmed.
 func (c *Climb) overYear(p *Probe) error {
 	design := c.candidate(p.Value, nil)
 	if design.Err != nil {
@@ -270,7 +272,7 @@ func (c *Climb) overYear(p *Probe) error {
 	s := &Search{options: c.options, goals: slices.Clone(c.limit.Goals), valid: []*Candidate{design}}
 	s.options.Progress, s.options.Work = nil, max(c.options.Work-c.done, c.options.Work/yearMinDivisor)
 	for i, g := range s.goals {
-		s.goals[i].Yearly = g.available() && g.Value > 0 && g.Value < 1
+		s.goals[i].Yearly = g.available() && g.Value > 0 && g.Value < 1 // available: it is an availability goal
 	}
 	for i, t := range s.years(design.File.Variants[0]) {
 		e := &p.Estimates[i]

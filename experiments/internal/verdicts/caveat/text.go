@@ -104,8 +104,8 @@ func Scope(names []string, most int) string {
 // QuoteConfiguration quotes the name of a variant or configuration. The axis value in the names that
 // sweep --year stores stays outside the quotes: `"three" at 30 days`.
 func QuoteConfiguration(name string) string {
-	if line, value, ok := strings.Cut(name, " at "); ok {
-		return strconv.Quote(line) + " at " + value
+	if configuration, value, ok := strings.Cut(name, " at "); ok {
+		return strconv.Quote(configuration) + " at " + value
 	}
 	return strconv.Quote(name)
 }

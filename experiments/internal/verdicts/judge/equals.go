@@ -25,6 +25,7 @@ func Equals(w *experiments.World, system string, machines []*nodes.Node) (groups
 	if kind, ok := w.System(system).(Interchangeable); ok && !pinned {
 		alike = kind.Interchangeable()
 	}
+	// Tenants are the processes on a machine. Their names begin with that of their system.
 	foreign := func(n *nodes.Node) bool { return !strings.HasPrefix(n.Name(), system+".") }
 	bySite := make(map[string]int)
 	for _, n := range machines {

@@ -25,7 +25,7 @@ const (
 // Within evaluates x for a value that may lie anywhere from low to high. The caller must widen that
 // range to cover everything that it could not observe.
 func Within(x experiments.Expectation, low, high float64) Status {
-	from, to := x.Range()
+	from, to := x.Range() // the values that x accepts
 	below, above := x.Relation == "<", x.Relation == ">"
 	touchesOpenEnd := below && high == to || above && low == from
 	allTooLow := high < from || above && high == from
@@ -147,7 +147,7 @@ func IsFulfilled(e experiments.Expression) bool {
 	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
 }
 
-// The obstacles for which an answer has special advice.
+// The obstacles to a verdict for which the output has special advice.
 const (
 	AllDeclined  experiments.Obstacle = "declined" // see UntestedReason
 	StillWaiting experiments.Obstacle = "waiting"  // see WaitingReason

@@ -59,7 +59,7 @@ func LossOf(o *experiments.Observation, system string) Loss {
 	return experiments.Once(o, "loss of "+system, func(whole *experiments.Observation) Loss {
 		s := whole.Scenario
 		keeper, ok := whole.Account(system).(Keeper)
-		recorded := s.KeepsHistories() && (s.Recorded == nil || slices.Contains(s.Recorded, system))
+		recorded := s.KeepsHistories() && (s.Recorded == nil || slices.Contains(s.Recorded, system)) // nil: all systems
 		if !ok || !recorded {
 			return Loss{InDoubt: true}
 		}
@@ -84,7 +84,7 @@ func lossIn(parts iter.Seq[history.History], keeper Keeper) (l Loss) {
 			if e := keeper.Surviving(op); e.Most == 0 {
 				l.Writes = append(l.Writes, *op)
 			} else if e.Least == 0 {
-				doubtful, l.Doubtful = append(doubtful, op.Arg), append(l.Doubtful, op.ID)
+				doubtful, l.Doubtful = append(doubtful, op.Arg), append(l.Doubtful, op.ID) // Arg: the value written
 			}
 		}
 	}
@@ -107,6 +107,7 @@ func CountLost(certain int64, inDoubt bool) experiments.Quantity {
 func LostMeasure(things, doc string) *experiments.Measure {
 	return &experiments.Measure{
 		Name: "lost", Args: []experiments.Arg{{Name: "system", Type: experiments.ArgSystem}},
+		// It is defined only for a Whole run, and needs Histories, which it reads key by key.
 		Unit: experiments.Count, Counts: things, Whole: true, Histories: true, ByKeys: true,
 		Clause:  "the system SYSTEM lost VALUE " + things + " that it had acknowledged",
 		Label:   "acknowledged " + things + " that SYSTEM lost",

@@ -30,7 +30,7 @@ func MissingCalls(variants ...*experiments.Scenario) caveat.List {
 // A further dependency only adds failures, so unlike NotJudged it lets a bad verdict stand.
 func NoAllClear(s *experiments.Scenario) string { return NoAllClearWith(MissingCalls(s)) }
 
-// NoAllClearWith is NoAllClear for an answer of which only the caveats are at hand.
+// NoAllClearWith is NoAllClear for a result of which only the caveats are at hand.
 func NoAllClearWith(caveats caveat.List) string {
 	const namesMax = 3
 	names := caveats.Only(caveat.MissingCall).Parts()

@@ -61,11 +61,12 @@ func isReplaced(rule string, kind *experiments.System, registry *experiments.Reg
 func Usual(s *experiments.Scenario, p *experiments.Placed) (texts []string) {
 	checkerKnowsOperations := p.Kind.Judgeable()
 	stronglyConsistent := checkerKnowsOperations && !p.Kind.Weak
+	// Called: it has a caller. Transacts: it gets transactions, which need an isolation check instead.
 	mustBeLinearizable := stronglyConsistent && s.Called(p.Name) && !s.Transacts(p.Name)
 	if mustBeLinearizable {
 		texts = []string{"linearizable(%s)"}
 	}
-	if r, ok := p.Options.(experiments.Reporting); ok {
+	if r, ok := p.Options.(experiments.Reporting); ok { // its default measures depend on its settings
 		return about(p, append(texts, r.Usual(s, p.Name)...))
 	}
 	return about(p, append(texts, p.Kind.Usual...))
@@ -101,13 +102,13 @@ func IsNever(x experiments.Expectation) bool {
 	}
 	_, most := x.Range()
 	mustBeZero := x.Relation != "" && most == 0
-	perRequest := e.Measure.Offered || e.Unit() == experiments.PerOperation
+	perRequest := e.Measure.Offered || e.Unit() == experiments.PerOperation // Offered: computed over the requests that clients sent
 	return mustBeZero && !perRequest
 }
 
 // FaultIn returns the fault that a measure is about; empty if there is none.
 func FaultIn(e experiments.Expression) string {
-	_, fault, _ := strings.Cut(e.Args["when"], " ")
+	_, fault, _ := strings.Cut(e.Args["when"], " ") // such as "during outage"
 	return cmp.Or(fault, e.Args["fault"])
 }
 

@@ -75,6 +75,7 @@ func (r reach) search(s *experiments.Scenario) map[string]bool {
 		}
 	}
 	for _, p := range s.Systems {
+		// On names the system, or the machine of it, on which p runs.
 		if host, _, _ := strings.Cut(p.On, "."); r.systems[p.Name] { // a guest fails with its host
 			r.systems[host] = true
 		}

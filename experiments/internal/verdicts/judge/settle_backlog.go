@@ -14,7 +14,7 @@ type Trend uint8
 // The trends, from best to worst.
 const (
 	KeepsUp   Trend = iota // work ends as fast as it comes
-	WorkedOff              // faster
+	WorkedOff              // work ends faster than it comes
 	Unclear                // more waits than before, but that may be chance, or a queue that finds its level
 	PilesUp                // work ends more slowly than it comes
 	Stalled                // work waits, and none ends

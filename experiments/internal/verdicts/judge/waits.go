@@ -60,7 +60,7 @@ func OpenAmong(waiting, n int64, args experiments.Arguments) int64 {
 
 // rank returns the place of a percentile among n values, from 1.
 func rank(n int64, args experiments.Arguments) int64 {
-	return max(1, (args.Percentile("percentile")*n+measure.ShareWhole-1)/measure.ShareWhole)
+	return max(1, (args.Percentile("percentile")*n+measure.ShareWhole-1)/measure.ShareWhole) // fixed point: ShareWhole is 100%
 }
 
 // WaitedDoc explains a measure of Waited times.

@@ -127,8 +127,8 @@ func (w *Work) holderOf(system string) *holder {
 // place maps an ID to the index of its workload and of its operation in that workload. Workloads
 // take blocks of IDs in turn.
 func (w *Work) place(id ask.ID) (load int, n uint64) {
-	serial, loads := uint64(id.Operation()-1), uint64(len(w.loads))
-	if w.spacing > 1 { // hot path: avoid the division if possible
+	serial, loads := uint64(id.Operation()-1), uint64(len(w.loads)) // Operation strips the attempt number
+	if w.spacing > 1 {                                              // hot path: avoid the division if possible
 		serial /= w.spacing
 	}
 	if loads == 1 {
@@ -157,7 +157,7 @@ func (w *Work) begin(o *ask.Operation) {
 	load, _ := w.place(o.ID)
 	l := &w.loads[load]
 	if l.count%pageSize == 0 {
-		w.gather(load, duringRun)
+		w.gather(load, duringRun) // a gathering run counts and frees finished pages
 		// The page before the last one has had time to end.
 		for n := max(0, l.count-2*pageSize); n < l.count-pageSize && w.world.Gathering() == nil; n++ {
 			w.finish(load, n)
@@ -210,13 +210,13 @@ func (w *Work) index(h *holder) {
 func (w *Work) Of(load, n int) Result {
 	op := w.loads[load].at(n)
 	r := Result{Fate: op.fate, At: op.ended}
-	limit := w.scenario.Loads[load].FulfilWithin
+	limit := w.scenario.Loads[load].FulfilWithin // the deadline for all its work; 0: none
 	responseDecides := op.parts == nil && limit == 0
 	if w.world == nil || responseDecides {
 		return r
 	}
 	id := ask.ID((uint64(n)*uint64(len(w.loads))+uint64(load))*w.spacing + 1)
-	r = w.withParts(op, job{workloadHolder, id}, r)
+	r = w.withParts(op, job{workloadHolder, id}, r) // the root of the tree, which the workload itself holds
 	canBeLate := limit > 0 && (r.Fate.Fulfilled() || r.Fate == Waiting)
 	if canBeLate && min(r.At, w.now()).Sub(op.At) > limit {
 		r.Fate = Late
@@ -238,7 +238,7 @@ func (w *Work) withParts(op *operation, of job, r Result) Result {
 		if result := w.partResult(op, p); p.optional {
 			r.Fate = max(r.Fate, min(result.Fate, Degraded))
 		} else {
-			r = r.And(result)
+			r = r.And(result) // the worse of the two
 		}
 	}
 	return r
@@ -254,9 +254,9 @@ func (w *Work) partResult(op *operation, p *part) Result {
 	case p.inFlight > 0:
 		end = ending{at: c.crashed, fate: Lost, known: true}
 	}
-	end = p.earlier.or(end)
+	end = p.earlier.or(end) // the better of the earlier attempts and the latest
 	r := Result{Fate: end.fate, At: end.at}
-	if c.callee != nil && p.jobAccepted {
+	if c.callee != nil && p.jobAccepted { // callee is nil unless the called system is a holder
 		r = r.And(w.jobResult(op, c.callee, p.id, end.at))
 	} else if c.callee != nil && r.Fate == Lost { // only the acknowledgement may have been lost
 		if held := w.jobResult(op, c.callee, p.id, end.at); held.Fate.Fulfilled() {
@@ -295,7 +295,7 @@ func (w *Work) Close() {
 		w.gather(load, afterRun)
 		for l, n := &w.loads[load], 0; w.world.Gathering() == nil && n < l.count; n++ {
 			r := w.Of(load, n)
-			w.noteShortfalls(l.at(n), r)
+			w.noteShortfalls(l.at(n), r) // calls of its jobs that went wrong without their holders knowing
 			l.at(n).fate, l.at(n).ended = r.Fate, r.At
 		}
 	}

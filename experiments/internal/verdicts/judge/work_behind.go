@@ -33,11 +33,11 @@ func Shortfalls(o *experiments.Observation, system string, id ask.ID) []Shortfal
 // holders.
 func (w *Work) noteShortfalls(op *operation, last Result) {
 	for p := op.parts; p != nil && last.Fate != Done; p = p.next { // harm behind an optional call only degrades it
-		if p.parent.holder == workloadHolder || p.optional {
+		if p.parent.holder == workloadHolder || p.optional { // workloadHolder: made for the request itself, not for a job
 			continue
 		}
 		r := w.partResult(op, p)
-		silentlyDeclined := r.Fate == Declined && p.caller.declining != nil
+		silentlyDeclined := r.Fate == Declined && p.caller.declining != nil // the callee declines inside a successful response
 		if r.Fate >= Waiting || silentlyDeclined {
 			w.shortfalls[p.parent] = append(w.shortfalls[p.parent], Shortfall{r, p.id, p.caller.storePaths(p.endpoint) > 0, Request{p.caller.to, p.verb, p.endpoint}})
 		}

@@ -129,7 +129,7 @@ func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool)
 		}
 	}
 	accepted := fate != Failed && !fellBack
-	jobAccepted := accepted && c.callee != nil && c.callee.Defers(o.Verb)
+	jobAccepted := accepted && c.callee != nil && c.callee.Defers(o.Verb) // Defers: this type of operation leaves a job
 	switch {
 	case fellBack:
 		fate = max(fate, c.fallbackFate(o))
@@ -166,13 +166,14 @@ func fateOf(a *ask.Answer) Fate {
 		return Failed
 	case a.Declined:
 		return Declined
-	case a.Degraded || a.Harvest.Share() < ask.HarvestWhole:
+	case a.Degraded || a.Harvest.Share() < ask.HarvestWhole: // Harvest: how much of its data the response has
 		return Degraded
 	}
 	return Done
 }
 
-// fallbackFate caches the function fallbackFate, which searches the call graph.
+// fallbackFate returns the fate of a call that its fallback handled: Lost if that discards a write. It
+// caches the result, which takes a search of the call graph.
 func (c *caller) fallbackFate(o *ask.Operation) Fate {
 	r := Request{c.to, o.Verb, o.Endpoint}
 	fate, known := c.fallbackFates[r]
@@ -190,7 +191,7 @@ func (c *caller) fallbackFate(o *ask.Operation) Fate {
 // a call that belongs to no workload, such as a monitor's probe, and for an operation that is
 // final.
 func (c *caller) partOf(o *ask.Operation) *part {
-	id := o.ID.Operation()
+	id := o.ID.Operation() // without the attempt number
 	parent := job{o.Origin.Holder, id - ask.ID(o.Origin.Beside)}
 	op := c.work.find(parent.id)
 	tracked := op != nil && !op.final && parent.holder != 0
@@ -213,7 +214,7 @@ func (c *caller) partOf(o *ask.Operation) *part {
 	if p.optional {
 		p.storePaths = uint16(c.storePaths(o.Endpoint))
 	}
-	op.needsParts = op.needsParts || p.optional || c.callee != nil
+	op.needsParts = op.needsParts || p.optional || c.callee != nil // prevents their early release
 	return p
 }
 

@@ -26,13 +26,13 @@ import (
 func Fates(o *experiments.Observation, load string, window measure.Window) iter.Seq2[Invocation, Fate] {
 	w := o.Follower().(*Work)
 	number := w.loadIndex(load)
-	l, wiped := &w.loads[number], lostWritesIn(o).fates
+	l, byLostWrites := &w.loads[number], lostWritesIn(o).fates
 	return func(yield func(Invocation, Fate) bool) {
 		first := sort.Search(l.count, func(n int) bool { return l.at(n).At >= window.From })
 		for n := first; n < l.count && l.at(n).At < window.To; n++ {
 			fate := w.Of(number, n).Fate
 			if fate != Declined && fate != Failed {
-				fate = max(fate, wiped[l.at(n)])
+				fate = max(fate, byLostWrites[l.at(n)])
 			}
 			if !yield(l.at(n).Invocation, fate) {
 				return
@@ -111,7 +111,7 @@ func (w *Work) gather(load int, over bool) {
 		l.kept = append(l.kept, make([]Fate, l.count-len(l.kept))...)
 	}
 	if over {
-		l.live = append(l.stored, l.live...)
+		l.live = append(l.stored, l.live...) // live: pages yet to be counted; stored: those postponed to the end
 	}
 	l.live = slices.DeleteFunc(l.live, func(number int) bool {
 		p, first := l.pages[number], number*pageSize
@@ -132,7 +132,7 @@ func (w *Work) gather(load int, over bool) {
 			if want.kept {
 				l.kept[first+p.counted] = r.Fate
 			}
-			w.noteShortfalls(op, r)
+			w.noteShortfalls(op, r) // records calls that went wrong unnoticed during its asynchronous work
 			w.release(op)
 		}
 		l.pages[number], w.sparePage, p.counted = nil, p, 0

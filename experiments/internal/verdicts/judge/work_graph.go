@@ -78,7 +78,7 @@ func callsFor(s *experiments.Scenario, r Request) (calls []Call) {
 	switch o := s.System(r.System).Options.(type) {
 	case Calling:
 		return o.CallsFor(s, r)
-	case experiments.Passing:
+	case experiments.Passing: // it forwards requests unchanged
 		for _, system := range o.Passes() {
 			calls = append(calls, Call{Request: Request{system, r.Verb, r.Endpoint}})
 		}
@@ -117,6 +117,7 @@ func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Cal
 func Changes(s *experiments.Scenario, r Request) bool { return changes(s, r, followOptional) }
 
 func changes(s *experiments.Scenario, r Request, optional bool) bool {
+	// A kind without Verbs only forwards requests, and stores nothing.
 	return leadsTo(s, []Call{{Request: r}}, optional, func(c Call) bool { return c.Verb.Mutates && s.System(c.System).Kind.Verbs != nil })
 }
 
@@ -141,7 +142,7 @@ func callsOf(l *experiments.Load) (calls []Call) {
 			calls = append(calls, Call{Request: Request{l.Calls, v, e}, Policies: l.Policies})
 		}
 	}
-	for _, share := range l.Asks {
+	for _, share := range l.Asks { // the request mix, if the workload lists one
 		add(share.Verb, share.Endpoint, share.Of)
 	}
 	for _, step := range l.Script {
@@ -175,5 +176,6 @@ func Differs(s *experiments.Scenario, load string) bool {
 		return ok && d.MayDecline()
 	}
 	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && fallbackFate(s, c) == Lost }
+	// FulfilWithin is a deadline for a request's asynchronous work.
 	return l.FulfilWithin > 0 || leadsTo(s, callsOf(l), skipOptional, hides) || leadsTo(s, callsOf(l), followOptional, declines)
 }

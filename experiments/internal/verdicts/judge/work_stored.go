@@ -41,7 +41,7 @@ func Untraced(o *experiments.Observation) bool { return lostWritesIn(o).untraced
 // histories.
 func lostWritesIn(o *experiments.Observation) wiped {
 	w := o.Follower().(*Work)
-	if w.world != nil || !o.Scenario.KeepsHistories() {
+	if w.world != nil || !o.Scenario.KeepsHistories() { // world is nil once the run is over
 		return wiped{}
 	}
 	return experiments.Once(o, "wiped work", func(whole *experiments.Observation) wiped {
@@ -52,7 +52,7 @@ func lostWritesIn(o *experiments.Observation) wiped {
 			}
 		}
 		for _, lost := range Stores(whole.Scenario) {
-			if _, traces := whole.Account(lost.Args["system"]).(Keeper); !traces {
+			if _, traces := whole.Account(lost.Args["system"]).(Keeper); !traces { // Account: what that system recorded in the run
 				q := lost.Evaluate(whole)
 				all.untraced = all.untraced || q.Num > 0 || q.Unknown
 				continue
@@ -80,6 +80,7 @@ func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool
 // nil, only their calls count.
 func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
+		// p is one call of op. Its subtree has consecutive IDs, one for each call path to a store.
 		inOptionalSubtree := p.optional && id >= p.id && uint64(id-p.id) < uint64(p.storePaths)
 		if !inOptionalSubtree {
 			continue

@@ -11,7 +11,8 @@ var detailStarts = []string{
 	"adjusted for skewness", "batches may", "none in", "all of",
 }
 
-// FromText recovers a method of which only the text is known.
+// FromText parses the stored description of how a confidence interval was computed. "may cover less"
+// marks one that may be too narrow, and Lacks says what was missing if none could be computed.
 func FromText(text string) Method {
 	head, notes, _ := strings.Cut(text, "; ")
 	m := Method{Name: head, Notes: notes, MayCoverLess: strings.Contains(text, "may cover less")}

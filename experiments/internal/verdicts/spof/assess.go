@@ -65,8 +65,8 @@ func (p *pairedRun) assess(from sim.Time) spanVerdict {
 		// A closed-loop client fails only once per deadline, which gives few errors. The requests that it
 		// sent in the baseline therefore count as evidence too.
 		load := run.sum(of.load)
-		heldBack := load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= largeSample
-		workloadDown := load.served() == 0 && (load.failed() >= outageErrorsMin || heldBack)
+		clientsBlocked := load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= largeSample
+		workloadDown := load.served() == 0 && (load.failed() >= outageErrorsMin || clientsBlocked)
 		switch p.assessClass(&v, of, actual, usual, workloadDown) {
 		case Stops:
 			stopped = append(stopped, of)
@@ -83,7 +83,7 @@ func (p *pairedRun) assess(from sim.Time) spanVerdict {
 	v.Outcome, v.Affected = Stops, nameClasses(p.classes, stopped)
 	v.otherClassesUndecided = v.Why != "" && !v.longerRunIsFutile
 	v.Why = ""
-	v.Failing, v.Behind = roundShare(1-first.successRate()), first.asyncCulprit()
+	v.Failing, v.Behind = roundShare(1-first.successRate()), first.asyncCulprit() // Failing: the error rate
 	return v
 }
 
@@ -125,9 +125,10 @@ func (p *pairedRun) assessClass(v *spanVerdict, of requestClass, actual, usual f
 	v.slowerThanBaseline = v.slowerThanBaseline || slower || actual.trend == judge.WorkedOff
 
 	clearlyDown := above < -outageSigmas && actual.failed() >= outageErrorsMin
-	hasWorkDeadline := p.stage.Load(of.load).FulfilWithin > 0
+	hasWorkDeadline := p.stage.Load(of.load).FulfilWithin > 0 // stage: the scenario under test
 	willBeLate := actual.trend == judge.PilesUp && hasWorkDeadline && late.latency() > growthFactor*early.latency()
 	mayBecomeLate := slower && actual.trend < judge.PilesUp && hasWorkDeadline
+	// flaps: errors are expected in bursts, so a change is no trend.
 	errorRateChanges := !p.flaps && (early.excessErrors(late) > strayErrorsMax || late.excessErrors(early) > strayErrorsMax)
 	latencyGrows := slower && late.latency()-usual.latency() > growthFactor*math.Abs(early.latency()-usual.latency())
 	switch {
@@ -148,7 +149,7 @@ func (p *pairedRun) assessClass(v *spanVerdict, of requestClass, actual, usual f
 		v.Why = "the backlog of " + name + " may still be growing"
 	case willBeLate:
 		v.Why = "the backlog of " + name + " is growing, but no work had exceeded `fulfil-within` yet"
-	case mayBecomeLate && actual.backlog.Saturated(usual.backlog):
+	case mayBecomeLate && actual.backlog.Saturated(usual.backlog): // it peaks like a queue at 100% utilisation
 		v.Why = "the backlog of " + name + " may still be growing" // the least growth makes all work late in the end
 	case harmed && errorRateChanges:
 		v.Why = "the error rate of " + name + " was still changing"

@@ -38,23 +38,24 @@ const (
 
 // warmUp runs the stage without a failure, to choose the time of the crash and to measure what a simulated
 // second costs. Systems that adapt to their load must have finished doing so: an autoscaler may leave one
-// machine of three. If unseen is not empty, it says why the study cannot rule out a single point of
+// machine of three. If whyUndecided is not empty, it says why the study cannot rule out a single point of
 // failure.
-func (s *Study) warmUp() (unseen string, err error) {
+func (s *Study) warmUp() (whyUndecided string, err error) {
 	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
 	e := w.world.Engine
-	scaled := e.Processed()
+	autoscalingEvents := e.Processed()
 	requested := ceilSeconds(min(time.Duration(s.variant.Window.From), time.Minute))
 	if err := w.advanceTo(w.began.Add(max(warmUpMin, requested))); err != nil {
 		return "", err
 	}
+	// For selects the change to wait for. eventsUsual is the size of an affordable run.
 	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, warmUpMax)), Events: s.limitUnlessWatching(eventsUsual), For: func(p judge.Prospect) judge.Pending {
-		s.usuallyWaiting = p.Waiting
+		s.usuallyWaiting = p.Waiting // queued requests
 		if e.Now() < sim.Time(timerWarmUpMax) && e.Processed() < timerEventsMax {
 			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
 		}
-		if e.Processed()-scaled >= cacheEventsMax && !slices.ContainsFunc(p.Outlooks, adapts) {
+		if e.Processed()-autoscalingEvents >= cacheEventsMax && !slices.ContainsFunc(p.Outlooks, adapts) {
 			return judge.Pending{}
 		}
 		return p.Pending(judge.Counting)
@@ -65,7 +66,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 	}
 	s.crashAt = ceilSeconds(time.Duration(e.Now()))
 	if pending.Cause == judge.Counting && s.Watch == 0 {
-		unseen = "even with no failure, a warm-up of " + sim.FormatDuration(s.crashAt) + " was too short to observe " + pending.String() + "; set the observation time with --watch"
+		whyUndecided = "even with no failure, a warm-up of " + sim.FormatDuration(s.crashAt) + " was too short to observe " + pending.String() + "; set the observation time with --watch"
 	}
 	early, err := w.tally(w.began, e.Now(), e.Now())
 	if err == nil {
@@ -73,8 +74,8 @@ func (s *Study) warmUp() (unseen string, err error) {
 	}
 	sent, _ := early.requests()
 	loaded := (s.crashAt - s.autoscalingTime).Seconds()
-	eventRate, requestRate := max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded
-	return cmp.Or(s.setTimes(eventRate, requestRate), unseen), err
+	eventRate, requestRate := max(1, float64(e.Processed()-autoscalingEvents))/loaded, max(1, sent)/loaded
+	return cmp.Or(s.setTimes(eventRate, requestRate), whyUndecided), err
 }
 
 // adapts reports whether further requests would change a system in some way other than ageing its cached
@@ -93,6 +94,7 @@ func (s *Study) delayLoads(warm *trackedWorld) error {
 	)
 	closed := slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open == nil })
 	chosenByUser := s.Watch > 0 || s.variant.Window.From > 0
+	// pooledSystems are those called over pooled connections. Idle: all are stateless services far below capacity.
 	stateless := !closed && s.autoscalingTime == 0 && !s.hasAsyncWork && warm.pooledSystems() == nil && warm.driver.Idle()
 	keepWarmUp := chosenByUser || !stateless || warm.world.Engine.Processed() < worthwhile
 	if keepWarmUp {
@@ -131,8 +133,8 @@ func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
 }
 
 // setTimes derives the run lengths from the baseline's events and requests per simulated second. If some
-// request type is too rare to appear even in the longest run, unseen says so.
-func (s *Study) setTimes(events, requests float64) (unseen string) {
+// request type is too rare to appear even in the longest run, whyUndecided says so.
+func (s *Study) setTimes(events, requests float64) (whyUndecided string) {
 	// All of these are heuristics.
 	const (
 		requestsUsual          = requestsMax / 10
@@ -146,16 +148,16 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 	affordable := ceilSeconds(fromSeconds(min(eventsMax/events, requestsMax/requests)))
 	s.maxLength = max(deadlinesPerRun*s.deadline, affordable, s.Watch+s.Watch/2)
 	s.horizon = min(s.usualLength, max(horizonMin, min(ceilSeconds(s.usualLength/horizonsPerRun), horizonMax)))
-	rarest, turns := s.rarest()
+	rarest, everyClientTime := s.rarest()
 	// The outage of a request class would go unnoticed if the baseline sent no such request within the horizon.
 	if enough := ceilSeconds(fromSeconds(rareRequestsMin / rarest.perSecond)); enough <= s.maxLength {
 		s.horizon = max(s.horizon, enough)
 	} else {
-		unseen = "some request types of workload " + strconv.Quote(rarest.load) + " are too rare to appear in a run"
+		whyUndecided = "some request types of workload " + strconv.Quote(rarest.load) + " are too rare to appear in a run"
 		s.addCaveat(caveat.RareRequests, []string{rarest.load})
 	}
-	s.gracePeriod = max(time.Minute, 2*s.horizon, graceDeadlines*s.deadline, turns)
-	return unseen
+	s.gracePeriod = max(time.Minute, 2*s.horizon, graceDeadlines*s.deadline, everyClientTime) // how long errors must persist to count as lasting
+	return whyUndecided
 }
 
 // awaitSteadyBaseline postpones the crash, doubling the warm-up, until the baseline is in a steady state: its error
@@ -170,8 +172,8 @@ func (s *Study) awaitSteadyBaseline() (flows, error) {
 		improves := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon
 		grows := false
 		for _, f := range late.all { // in any order
-			nothingFinished := f.offered() == 0 && !f.Untested()
-			grows = grows || f.trend >= judge.Unclear || nothingFinished
+			nothingFinished := f.offered() == 0 && !f.Untested()         // Untested: nearly all were declined, as when sold out
+			grows = grows || f.trend >= judge.Unclear || nothingFinished // from Unclear on, the backlog may be growing
 		}
 		neverSteady := grows && at > s.usualLength
 		if err != nil || neverSteady {
@@ -193,6 +195,7 @@ func (s *Study) awaitWorstInstant() error {
 		harmful   = 0.1 // share of the threads or connections; a smaller leak is not worth a longer warm-up
 		partOfRun = 10  // the delay is at most a tenth of an affordable run, because every run repeats it
 	)
+	// HalfOpenStake is the largest share of a system's threads or connections that a crash now would leave hanging.
 	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.deadline); !possible {
 		return nil
 	}
@@ -203,8 +206,8 @@ func (s *Study) awaitWorstInstant() error {
 		if err := w.advanceTo(sim.Time(at)); err != nil {
 			return err
 		}
-		if stake, _ := trial.HalfOpenStake(w.world, s.deadline); stake > worst {
-			worst, s.crashAt = stake, at
+		if hangingShare, _ := trial.HalfOpenStake(w.world, s.deadline); hangingShare > worst {
+			worst, s.crashAt = hangingShare, at
 		}
 	}
 	return nil
@@ -217,7 +220,7 @@ func (s *Study) measureBaseline(r *Result) (err error) {
 	if s.bench, err = trial.NewBench(s.stage, trial.Options{Seed: s.Seed, Watch: s.Watch, Interrupted: s.Interrupted}); err != nil {
 		return err
 	}
-	if s.autoscalingTime, err = s.bench.Scaling(); err != nil {
+	if s.autoscalingTime, err = s.bench.Scaling(); err != nil { // how long autoscalers take to converge
 		return err
 	}
 	if r.Why, err = s.warmUp(); err != nil {
@@ -276,10 +279,10 @@ type rate struct {
 	perSecond float64
 }
 
-// rarest returns the rate of the rarest request class among the open-loop workloads. turns is how long it
+// rarest returns the rate of the rarest request class among the open-loop workloads. everyClientTime is how long it
 // takes until every client has sent several requests, which matters because each client may have to fail
 // once before it switches to another machine.
-func (s *Study) rarest() (least rate, turns time.Duration) {
+func (s *Study) rarest() (least rate, everyClientTime time.Duration) {
 	const requestsPerClient = 10 // on average, so that hardly any client has sent none
 	least.perSecond = workloads.RateMax
 	for _, l := range s.stage.Loads {
@@ -287,7 +290,7 @@ func (s *Study) rarest() (least rate, turns time.Duration) {
 			continue
 		}
 		shares := []float64{l.Reads, 1 - l.Reads}
-		if l.Asks != nil {
+		if l.Asks != nil { // an explicit request mix, in which Of is each type's share
 			shares = nil
 		}
 		for _, a := range l.Asks {
@@ -298,7 +301,7 @@ func (s *Study) rarest() (least rate, turns time.Duration) {
 				least = rate{l.Name, perSecond}
 			}
 		}
-		turns = max(turns, ceilSeconds(fromSeconds(requestsPerClient*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
+		everyClientTime = max(everyClientTime, ceilSeconds(fromSeconds(requestsPerClient*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
 	}
-	return least, turns
+	return least, everyClientTime
 }

@@ -69,7 +69,7 @@ func (p *pairedRun) stress() (trial.Provocation, error) {
 	}
 	stalls, complete := healthy.Healthy(), true
 	if p.podsWereMissing {
-		w := p.newWorldFrom(p.loss.layout(), p.stageWithCrash(p.loss), firstRun)
+		w := p.newWorldFrom(p.loss.layout(), p.stageWithCrash(p.loss), firstRun) // layout: where the pods are before the crash
 		if err = w.driver.Begin(sim.Time(p.crashAt)); err == nil {
 			stalls, complete, err = p.stressWithinLimit(w, w.driver.ProvokeWhileShort, stalls)
 		}

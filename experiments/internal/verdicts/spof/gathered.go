@@ -32,6 +32,7 @@ type Gathered struct {
 
 // listGatherings adds a failure for each node and site on which earlier outages can concentrate pods.
 func (s *Study) listGatherings(w *experiments.World) {
+	// Knows limits the search to the nodes and sites that a fault can name.
 	for _, g := range placement.Survey(w, nil).Gatherings(s.stage.Knows) {
 		l := &Loss{Target: g.On, AllPodsOf: g.Deployments, Gathered: &Gathered{g.After, g.Crowding, g.Layout, g.Away}}
 		if g.IsZone {
@@ -63,7 +64,7 @@ func (s *Study) noteAllPods(w *experiments.World) {
 			continue
 		}
 		crash := s.crash(l.Target, 0)
-		lost := w.Affected(experiments.Blow{Fault: &crash}, 0)
+		lost := w.Affected(experiments.Blow{Fault: &crash}, 0) // the processes that one occurrence of the crash would hit
 		for _, system := range w.Systems {
 			if losesAllPods(w, system.Instance, lost) && !slices.Contains(unreached, system.Name) {
 				l.AllPodsOf = append(l.AllPodsOf, system.Name)

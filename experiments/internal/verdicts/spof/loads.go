@@ -93,9 +93,10 @@ func (c cost) plus(other cost) cost { return cost{c.lost + other.lost, c.served 
 
 // recordImpact records in t how many requests each workload lost. The run must have ended.
 func (p *pairedRun) recordImpact(t *sample) {
+	// With pooled connections, chance decides how many of them the crashed machine held.
 	barelyHarmless := t.Outcome == Harmless && (p.verdict.slowerThanBaseline || p.run.pooledSystems() != nil)
 	nearlyStopped := t.Outcome == Degrades && t.Failing > nearOutageShare
-	t.uncertain = barelyHarmless || nearlyStopped
+	t.uncertain = barelyHarmless || nearlyStopped // another seed might give another outcome
 	runs, baselines := p.tallies(0, p.horizon)
 	for _, load := range p.evaluatedLoads(p.loss) {
 		run, baseline := runs[load], baselines[load]
@@ -141,7 +142,7 @@ func (p *pairedRun) recordRecovery(t *sample) {
 		t.Outcome, t.Recovered = Recovers, slices.Max(certain)
 		return
 	}
-	t.ifSignificant = t.Fate
+	t.ifSignificant = t.Fate // the outcome with its evidence, such as the time observed (Watched)
 	t.ifSignificant.Outcome = Recovers
 	t.ifSignificant.Watched, t.ifSignificant.Recovered = seconds(p.length()), slices.Max(possible)
 	// The run and its baseline use common random numbers, so their error counts in the last third can be

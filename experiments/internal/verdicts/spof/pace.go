@@ -34,10 +34,10 @@ type effort struct {
 
 // loadReduction tracks when a run may reduce its load, and whether it has.
 type loadReduction struct {
-	timers      sim.Time // only timers run until then
-	counting    bool     // further requests can change a system
-	reducedFrom sim.Time // when the load was first reduced; 0 if never
-	outage      bool     // all requests have failed since; otherwise all have succeeded
+	onlyTimersUntil sim.Time // only timers run until then
+	counting        bool     // further requests can change a system
+	reducedFrom     sim.Time // when the load was first reduced; 0 if never
+	outage          bool     // all requests have failed since; otherwise all have succeeded
 }
 
 // latestEnd returns the time by which the run must end. Waiting at a reduced load is cheap, so it may extend
@@ -54,12 +54,12 @@ func (p *pairedRun) latestEnd() sim.Time {
 // nothing.
 func (p *pairedRun) noteTimers(prospect judge.Prospect, reaction judge.Pending) {
 	switch {
-	case prospect.Counting || p.leak.Rising:
-		p.timers = 0
-	case p.reacted == sim.Never:
-		p.timers = reaction.Until
+	case prospect.Counting || p.leak.Rising: // requests still change a system, or hung ones are using up a resource
+		p.onlyTimersUntil = 0
+	case p.reacted == sim.Never: // a reaction, such as a failover, is still pending
+		p.onlyTimersUntil = reaction.Until
 	default:
-		p.timers = max(p.reacted.Add(p.deadline), sim.Time(p.crashAt+prospect.Cycle/2)).Add(prospect.Cycle) // assessSince needs a whole cycle
+		p.onlyTimersUntil = max(p.reacted.Add(p.deadline), sim.Time(p.crashAt+prospect.Cycle/2)).Add(prospect.Cycle) // a verdict needs a whole cycle
 	}
 	p.counting = prospect.Counting
 }
@@ -73,14 +73,14 @@ func (p *pairedRun) advance(to sim.Time) error {
 	}
 	var err error
 	horizon := sim.Time(p.crashAt + p.horizon + p.deadline)
-	onlyTimersLeft := began >= horizon && began < p.timers
+	onlyTimersLeft := began >= horizon && began < p.onlyTimersUntil
 	// A few probes after the horizon confirm an outage. After that, rare request classes need the full load.
-	outage := began < max(p.timers, horizon.Add(p.horizon)) && p.isOutage()
+	outage := began < max(p.onlyTimersUntil, horizon.Add(p.horizon)) && p.isOutage()
 	switch {
 	case outage:
 		err = d.Outage(to)
 	case onlyTimersLeft && p.isErrorFree():
-		err = d.Stride(min(p.timers, p.latestEnd()))
+		err = d.Stride(min(p.onlyTimersUntil, p.latestEnd()))
 	case onlyTimersLeft:
 		const looks = 10 // step by a tenth of the elapsed time, to notice soon when the errors end
 		err = d.Advance(min(to, began.Add(max(time.Second, p.length()/looks))))
@@ -154,7 +154,7 @@ func (p *pairedRun) sentSince(w *trackedWorld, from sim.Time) (c requestCounts) 
 			c.answered++
 		}
 		isOverdue := o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue()
-		if o.Fate.Harm() || isOverdue {
+		if o.Fate.Harm() || isOverdue { // Harm: late, failed or lost
 			c.failedOrOverdue++
 		}
 	})

@@ -19,8 +19,8 @@ type region struct {
 	sites  []string
 }
 
-// regionsOf returns the zones of a scenario, and the groups of sites that its latency matrix puts in
-// one region. A group that has all sites is left out: no design survives the loss of its only region.
+// regionsOf returns the groups of sites that a scenario declares (Zones), and those that its latency matrix
+// puts in one region. A group that has all sites is left out: no design survives the loss of its only region.
 // A site that is a region by itself is left out too, because it is tried as a site.
 func regionsOf(s *experiments.Scenario) (all []region) {
 	for _, z := range s.Zones {
@@ -41,8 +41,8 @@ func regionsOf(s *experiments.Scenario) (all []region) {
 }
 
 // listPlaces adds the losses of the sites and regions that have machines.
-func (s *Study) listPlaces(w *experiments.World, inhabited []string) {
-	hasMachines := func(site string) bool { return site != "" && slices.Contains(inhabited, site) }
+func (s *Study) listPlaces(w *experiments.World, sitesWithMachines []string) {
+	hasMachines := func(site string) bool { return site != "" && slices.Contains(sitesWithMachines, site) }
 	for _, site := range s.stage.Sites {
 		if hasMachines(site.Name) {
 			s.addPlace(w, &Loss{Target: site.Name, Sort: Site}, site.Name)
@@ -58,7 +58,7 @@ func (s *Study) listPlaces(w *experiments.World, inhabited []string) {
 // addPlace adds the failure of a site, or of the sites of a region. Clients located there fail with it, so
 // their requests are excluded.
 func (s *Study) addPlace(w *experiments.World, l *Loss, sites ...string) {
-	l.systemSize, l.stores = 1, s.storesOn(w.Cluster.All())
+	l.systemSize, l.stores = 1, s.storesOn(w.Cluster.All()) // failures with a small systemSize are simulated first
 	elsewhere := func(id nodes.ID) bool { return !slices.Contains(sites, w.Cluster.Node(id).Site()) }
 	l.takesWholeSystem = slices.ContainsFunc(w.Systems, func(b experiments.Built) bool { return !slices.ContainsFunc(b.Instance.Members(), elsewhere) })
 	for _, load := range s.stage.Loads {

@@ -220,12 +220,13 @@ func (s *Study) sumUp(l *Loss) {
 	isHarmed := func(h LoadHarm) bool { return h.Cost().Low > 0 }
 	significant := isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)
 	if l.Outcome == Harmless && significant {
-		l.Fate = l.samples[0].ifSignificant
+		l.Fate = l.samples[0].ifSignificant // the outcome prepared for an impact that only several runs reveal
 	}
 	l.MayFlap = l.Outcome.endsHealthy() && l.isErratic()
 }
 
-// pooledHarm estimates the share of requests lost from one cost per run.
+// pooledHarm estimates the share of requests lost from each run's counts of lost requests and of those
+// that its baseline served.
 func pooledHarm(costs []cost) Harm {
 	var lost, served []float64
 	for _, c := range costs {

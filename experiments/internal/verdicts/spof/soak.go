@@ -51,10 +51,10 @@ func (s *Study) soakFlapping() error {
 		if seconds(soakTime) <= l.Watched || l.Fragile() { // already observed for that long
 			return nil
 		}
-		t, err := s.rerunAtFullLoad(l, effort{soakTime: soakTime, flaps: true})
+		t, err := s.rerunAtFullLoad(l, effort{soakTime: soakTime, flaps: true}) // flaps: expect errors in bursts
 		if t.Outcome == Degrades {
 			l.Fate = t.Fate
-		} else if quiet := t.Outcome.endsHealthy() && t.Recovered <= l.Watched && !t.erratic; quiet {
+		} else if quiet := t.Outcome.endsHealthy() && t.Recovered <= l.Watched && !t.erratic; quiet { // Recovered: seconds until recovery
 			l.MayFlap = false
 		}
 		return err
@@ -69,6 +69,7 @@ func (s *Study) soakEach(losses []*Loss, test func(l *Loss, soakTime time.Durati
 		toJudge   = 4 // leaves three quarters of the longest run to confirm a late collapse
 	)
 	var soakTime time.Duration
+	// The soak tests share studyEventsCareful, a limit in simulated events.
 	if events := studyEventsCareful / max(sharesMin, len(losses)); s.Watch == 0 {
 		soakTime = min(s.maxLength/toJudge, fromSeconds(float64(events)/s.eventRate))
 	}
@@ -86,7 +87,7 @@ func (s *Study) rerunAtFullLoad(l *Loss, settings effort) (sample, error) {
 	}
 	// A soak test counts only if it finds lasting errors: its stray errors would look like a slow recovery.
 	tellsMore := settings.soakTime == 0 || t.Outcome.rank() > max(Recovers.rank(), l.Outcome.rank())
-	replacesFirst := t.endedFailing || t.Outcome != Undecided && tellsMore
+	replacesFirst := t.endedFailing || t.Outcome != Undecided && tellsMore // endedFailing: undecided, with most requests failing at the end
 	if replacesFirst {
 		l.samples[0], l.effort = t, settings
 		s.sumUp(l)

@@ -49,7 +49,7 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 			scripts, changes = append(scripts, l.Name), append(changes, remove("load."+l.Name))
 			continue
 		}
-		if l.Flood {
+		if l.Flood { // traffic that need not be served, such as an attack
 			floods, changes = append(floods, l.Name), append(changes, remove("load."+l.Name))
 			continue
 		}
@@ -58,7 +58,7 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 				changes = append(changes, remove("load."+l.Name+"."+key))
 			}
 		}
-		if l.Pinned {
+		if l.Pinned { // its clients call only machines at their own site
 			pinned = append(pinned, l.Name)
 		}
 		curved := l.Open != nil && l.Open.Curve != nil
@@ -141,7 +141,7 @@ func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 	kind := s.Registry.Fault("crash")
 	selector := experiments.Selector{Name: target}
-	if several, err := experiments.ParseSelector(target); err == nil && several.Any != nil {
+	if several, err := experiments.ParseSelector(target); err == nil && several.Any != nil { // a union, such as a+b
 		selector = several
 	}
 	return experiments.Fault{
@@ -152,12 +152,12 @@ func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 
 // listLosses fills s.losses with the failures to simulate. It inspects a warmed-up world rather than the
 // scenario, so it works for every kind of system. If no fault can target some member or load balancer on
-// its own, unseen says so.
-func (s *Study) listLosses(w *experiments.World) (unseen string) {
-	var sites, spared, managed []string
-	needed := judge.Needed(s.stage)
+// its own, whyUndecided says so.
+func (s *Study) listLosses(w *experiments.World) (whyUndecided string) {
+	var sites, untargetable, managed []string
+	needed := judge.Needed(s.stage) // the workloads' hard dependencies
 	for _, system := range w.Systems {
-		if s.stage.Managed(system.Name) {
+		if s.stage.Managed(system.Name) { // a provider's service, which fails only as a whole
 			managed = append(managed, system.Name)
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, systemSize: math.MaxInt32})
 			continue
@@ -176,10 +176,10 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			if isSoleLeader {
 				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
-				spared = append(spared, l.Target)
+				untargetable = append(untargetable, l.Target)
 				isBalancerAtSite := w.RoleOf(chosen.ID()) == "balancer" && chosen.Site() != experiments.Internet
 				if isBalancerAtSite || slices.Contains(system.Instance.Members(), chosen.ID()) {
-					unseen = l.Target + " was not tested, because no fault can target that machine alone"
+					whyUndecided = l.Target + " was not tested, because no fault can target that machine alone"
 				}
 				continue
 			}
@@ -197,14 +197,14 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		}
 	}
 	s.addCaveat(caveat.Managed, managed)
-	s.addCaveat(caveat.NeverFails, spared)
-	s.listPlaces(w, sites)
-	s.noteAllPods(w)
-	s.listGatherings(w)
-	return unseen
+	s.addCaveat(caveat.NeverFails, untargetable)
+	s.listPlaces(w, sites) // sites and regions
+	s.noteAllPods(w)       // marks failures that take down all pods of a deployment
+	s.listGatherings(w)    // nodes and sites on which earlier outages can concentrate pods
+	return whyUndecided
 }
 
-// isLostAsItsNode reports whether a process needs no row of its own, because crashing it means crashing a
+// isLostAsItsNode reports whether a process needs no row in the results, because crashing it means crashing a
 // pool node that is simulated anyway. A second row would blame the process for errors caused by its
 // neighbours. It still gets a row if requests depend on it and it is the only replica, or the leader of
 // replicas on other nodes.
@@ -223,8 +223,8 @@ func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, 
 
 // group is a set of equivalent machines. Only the first is crashed, and its result applies to all.
 type group struct {
-	modes.Part
-	machines []*nodes.Node
+	modes.Part // their system and Role, and how many machines (Size) have that role
+	machines   []*nodes.Node
 }
 
 // groupsOf returns the groups of equal machines of a system, its balancers included.
@@ -232,7 +232,7 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 	var machines []*nodes.Node
 	var spares []nodes.ID
 	if e, ok := system.Instance.(experiments.Elastic); ok {
-		spares = e.Spares()
+		spares = e.Spares() // empty slots for further machines or pods
 	}
 	clients := make(map[nodes.ID]bool)
 	for _, g := range w.Groups {
@@ -258,15 +258,15 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 		}
 		machines = append(machines, n)
 	}
-	for _, class := range trial.Classes(w, machines) {
+	for _, class := range trial.Classes(w, machines) { // by role, with leaders apart
 		equals := class.Groups
-		if s.Each {
+		if s.Each { // the user wants every machine crashed
 			equals = slices.Collect(slices.Chunk(slices.Concat(equals...), 1))
 		}
-		for _, turns := range equals { // all are tried, so it does not matter where the count begins
+		for _, indexes := range equals { // they may be rotated to start at the leader, which is harmless because all groups are tried
 			g := group{Part: class.Part}
-			for _, turn := range turns {
-				g.machines = append(g.machines, machines[turn])
+			for _, i := range indexes {
+				g.machines = append(g.machines, machines[i])
 			}
 			groups = append(groups, g)
 		}

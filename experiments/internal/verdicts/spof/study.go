@@ -119,7 +119,7 @@ func (s *Study) Run() (*Result, error) {
 		}
 	}()
 	s.baseResult = Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
-	if s.baseResult.Why = judge.NotJudged(s.variant); s.baseResult.Why != "" {
+	if s.baseResult.Why = judge.NotJudged(s.variant); s.baseResult.Why != "" { // a setting selects an architecture that is not modelled
 		s.remarks = judge.Unmodelled(s.variant)
 		return s.result(nil, true), nil
 	}
@@ -127,9 +127,9 @@ func (s *Study) Run() (*Result, error) {
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
 		s.baseResult.Why, err = fmt.Sprintf("even with no failure, the run exceeds the simulation limit of %d %s; reduce the load", limit.Max, limit.Limit), nil
 	} else if err == nil {
-		s.addCaveat(caveat.RandomConnections, s.baselines[0].pooledSystems())
+		s.addCaveat(caveat.RandomConnections, s.baselines[0].pooledSystems()) // those called over pooled connections
 		if err = s.tryAll(); err == nil {
-			err = s.soakFlapping()
+			err = s.soakFlapping() // long runs, where chance may trip a health check or circuit breaker
 		}
 	}
 	return s.result(s.losses, err == nil), err
@@ -139,7 +139,7 @@ func (s *Study) Run() (*Result, error) {
 // in which case the status cannot be None.
 func (s *Study) result(losses []*Loss, whole bool) *Result {
 	r := new(s.baseResult)
-	var differences caveat.List
+	var differences caveat.List // between the models and the real products
 	for _, l := range losses {
 		for _, t := range l.samples {
 			differences = differences.With(t.differences...)
@@ -170,7 +170,7 @@ func (r *Result) conclude(noAllClear string) {
 	for _, l := range r.Regions(Stops) {
 		r.FatalRegions = append(r.FatalRegions, l.Region)
 	}
-	for _, l := range r.PodLosses() {
+	for _, l := range r.PodLosses() { // they take down all pods of a deployment, without a lasting outage
 		r.HoldAllPods = words.Once(r.HoldAllPods, l.Target)
 	}
 	for _, l := range r.Fragile() {
@@ -301,7 +301,7 @@ func (s *Study) expectedRuns() int64 {
 type job struct {
 	loss        *Loss
 	replication int
-	trial       *sample
+	result      *sample
 }
 
 // work executes jobs in parallel. It adds their results in job order, so that scheduling cannot affect the
@@ -316,21 +316,21 @@ func (s *Study) work(jobs []job, total int64) error {
 		if j.replication > 0 {
 			first = &j.loss.samples[0]
 		}
-		e := j.loss.effort
+		e := j.loss.effort // how thorough the run is, such as how long it keeps the full load
 		e.stressTest = first == nil
 		t, err := s.runFailure(j.loss, j.replication, first, e)
 		if err != nil {
 			return fmt.Errorf("simulating the failure of %s, seed %d, run %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}
-		j.trial = &t
+		j.result = &t
 		if s.Progress != nil {
 			s.Progress(s.done.Add(1), max(total, s.expectedRuns()))
 		}
 		return nil
 	})
 	for _, j := range jobs {
-		if j.trial != nil {
-			j.loss.samples = append(j.loss.samples, *j.trial)
+		if j.result != nil {
+			j.loss.samples = append(j.loss.samples, *j.result)
 			s.sumUp(j.loss)
 		}
 	}

@@ -170,7 +170,7 @@ func (w *trackedWorld) tally(from, to, known sim.Time) (tallies, error) {
 			t.add(o)
 		}
 		if o.Fate.Harm() {
-			t.failures = append(t.failures, o.sent) // a journal is in the order of sending
+			t.failures = append(t.failures, o.sent) // operations are visited in the order sent
 		}
 	})
 	return all, err

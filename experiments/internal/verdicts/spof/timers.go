@@ -28,7 +28,7 @@ func guessReactionTime(s *experiments.Scenario, system string) (sum time.Duratio
 		return 0
 	}
 	params := slices.DeleteFunc(options.Params(), func(one param.Param) bool {
-		if one.Default == "" && one.Value.Shorthand != "" {
+		if one.Default == "" && one.Value.Shorthand != "" { // a map, for which a plain value sets the key Shorthand
 			one = param.Find(one.Value.Inner, one.Value.Shorthand)
 		}
 		usual, _ := sim.ParseDuration(one.Default)
@@ -52,6 +52,7 @@ func appendTimers(all []time.Duration, n *document.Node) []time.Duration {
 	for _, e := range n.Entries {
 		count, err := strconv.ParseFloat(e.Value.Text, 64)
 		key := e.Key.Text
+		// fall is HAProxy's name for the number of failed probes that take a machine out of rotation.
 		isThreshold := slices.Contains([]string{"fall", "threshold", "failure-threshold"}, key) || strings.HasSuffix(key, "-limit")
 		if err == nil && isThreshold {
 			rounds = max(rounds, count)

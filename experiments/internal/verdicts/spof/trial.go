@@ -67,7 +67,7 @@ type pairedRun struct {
 	// time since which no expiry (such as a cache TTL) has been pending either. Both start as sim.Never.
 	reacted, expired    sim.Time
 	relapses            int         // how often a reaction was pending again
-	warmUp              uint64      // events before the loss
+	warmUpEvents        uint64      // events before the loss
 	queuesAboveBaseline bool        // clearly more requests are queued than in the baseline
 	waiting             int64       // queued requests at the last check
 	podsWereMissing     bool        // pods were missing at some check
@@ -81,7 +81,8 @@ func (p *pairedRun) length() time.Duration { return p.now().Sub(sim.Time(p.crash
 // recentSpan returns the length of the final part of the run that represents its current state: a tenth (a heuristic).
 func (p *pairedRun) recentSpan() time.Duration { return p.length() / 10 }
 
-// spentShareOf reports whether the run has used up its share of a study-wide event limit.
+// spentShareOf reports whether the run has used up its share of a study-wide event limit. In rising
+// order, these are studyEventsCheap, studyEventsCareful and studyEventsMax.
 func (p *pairedRun) spentShareOf(events uint64) bool {
 	return p.events() >= p.eventsPerRun(events)
 }
@@ -91,7 +92,7 @@ func (p *pairedRun) spentShareOf(events uint64) bool {
 func (p *pairedRun) events() uint64 {
 	baselineLength := max(0, min(p.now(), p.baselineEnd).Sub(sim.Time(p.crashAt)))
 	baselineEvents := uint64(dist.Saturate(p.eventRate * baselineLength.Seconds()))
-	return max(p.run.world.Engine.Processed()-p.warmUp, baselineEvents)
+	return max(p.run.world.Engine.Processed()-p.warmUpEvents, baselineEvents)
 }
 
 // gracePeriodOver reports whether errors have had enough time to end on their own, or waiting longer is too
@@ -133,7 +134,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	if t.Fate = p.follow(); p.err == nil {
 		p.recordImpact(&t)
 		if t.Outcome == Degrades {
-			t.Unchecked = routingToDeadMachines(p.run.world)
+			t.Unchecked = routingToDeadMachines(p.run.world) // systems that lack a health check
 		}
 		t.endedFailing = t.Outcome == Undecided && p.isDown()
 		t.reducedLoad = p.reducedFrom > 0
@@ -142,7 +143,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
 	}
-	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
+	t.Watched, t.events = seconds(p.length()), p.warmUpEvents+p.events()
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
 		why := fmt.Sprintf("the run exceeds the simulation limit of %d %s", limit.Max, limit.Limit)
 		return sample{Fate: Fate{Outcome: Undecided, Why: why, Watched: t.Watched}, events: t.events}, nil
@@ -153,8 +154,8 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	return t, p.err
 }
 
-// finish stress-tests the run if needed, and counts its lost writes. Both disturb the simulation, so the
-// outcome must already be in t.
+// finish stress-tests the run if needed (it pauses each bottleneck, to see whether the system recovers), and
+// counts its lost writes. Both disturb the simulation, so the outcome must already be in t.
 func (p *pairedRun) finish(t *sample) error {
 	needsStressTest := p.stressTest && t.Outcome.avoidsOutage() && p.run.driver.MayCollapse()
 	if !needsStressTest {
@@ -171,8 +172,8 @@ func (p *pairedRun) finish(t *sample) error {
 	}
 	// The stress test may itself have caused a failover. Repeat the run without it, to count only the
 	// writes lost to the crash.
-	unprovoked, err := p.attempt(p.loss, firstRun, nil, effort{fullLoadFor: p.fullLoadFor})
-	t.lostWrites = unprovoked.lostWrites
+	unstressed, err := p.attempt(p.loss, firstRun, nil, effort{fullLoadFor: p.fullLoadFor})
+	t.lostWrites = unstressed.lostWrites
 	return err
 }
 
@@ -182,10 +183,10 @@ func (p *pairedRun) follow() Fate {
 	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed { // Missed: the crash found no target
 		return Fate{Outcome: Undecided, Why: "there was no leader to crash at the time of the failure"}
 	}
-	p.warmUp = w.Engine.Processed()
+	p.warmUpEvents = w.Engine.Processed()
 	wait := judge.Wait{Changed: changed, Latest: p.latestEnd(), For: p.awaited, Advance: p.advance}
 	if p.Watch == 0 {
-		wait.Events = p.warmUp + p.eventsPerRun(studyEventsMax)
+		wait.Events = p.warmUpEvents + p.eventsPerRun(studyEventsMax)
 	}
 	_, _, err := judge.Settle(w, wait)
 	p.err = cmp.Or(p.err, err)
@@ -202,8 +203,8 @@ func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 	if p.Watch == 0 {
 		p.leak = p.run.driver.Leak()
 	}
-	p.podsWereMissing = p.podsWereMissing || prospect.Short
-	p.noteTimers(prospect, reaction)
+	p.podsWereMissing = p.podsWereMissing || prospect.Short // Short: some processes do not serve
+	p.noteTimers(prospect, reaction)                        // until when the load may be reduced
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
 	// Give up early on a reaction that cannot finish within the run.
@@ -233,7 +234,7 @@ func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 	}
 	seemsToSurvive := p.verdict.Outcome != Stops && p.verdict.Why == ""
 	if p.leak.Rising && seemsToSurvive {
-		p.verdict.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up"
+		p.verdict.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up" // Level names the resource
 	}
 	finished := p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.maxLength
 	if finished {
@@ -255,13 +256,13 @@ func (p *pairedRun) enough(prospect judge.Prospect) bool {
 	mayLeak := v.Outcome != Stops && p.leak.System != ""
 	othersUnclear := v.otherClassesUndecided && p.length() < partialGracePeriods*p.gracePeriod
 	cachesCold := v.Outcome != Harmless && prospect.Cold > 0
-	noFailoverTarget := p.loss.isSoleMachine() && v.Failing == 1 && prospect.Silent == nil
+	noFailoverTarget := p.loss.isSoleMachine() && v.Failing == 1 && prospect.Silent == nil // Failing: the error rate
 	switch {
 	case v.Why != "":
 		return v.longerRunIsFutile
 	case p.Watch > 0:
 		return p.length() >= p.Watch
-	case v.Outcome != Stops && p.length() < p.soakTime:
+	case v.Outcome != Stops && p.length() < p.soakTime: // the minimum observation time of a soak test
 		return false
 	case mayLeak && !p.spentShareOf(studyEventsCareful): // a slow leak may not have shown yet
 		return false
@@ -294,6 +295,7 @@ func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pen
 		reaction = judge.Pending{Cause: judge.Counting}
 	}
 	for _, system := range prospect.Silent {
+		// Its timers count from when the systems that it calls have settled.
 		if until := w.Settled(sim.Time(p.crashAt), system).Add(guessReactionTime(p.stage, system)); until > now {
 			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
 		}
@@ -352,6 +354,7 @@ func (p *pairedRun) assessSince(settled sim.Time, cycle time.Duration) spanVerdi
 	const jobsMin = 4 // a heuristic
 	least := max(time.Second, jobsMin*p.jobTime)
 	tooSoon := p.now().Sub(from) < max(least, cycle, p.recentSpan())
+	// The load was reduced while all requests succeeded.
 	if p.reducedFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state
 		tooSoon = p.now().Sub(from) < cycle
 		from = max(from, p.run.driver.RealSince().Add(p.deadline))

@@ -59,7 +59,7 @@ func (s *Study) newWorldFrom(layout modes.Layout, stage experiments.Scenario, re
 	})
 	w.world.AwaitEvictionsUpTo(tolerationMax)
 	placement.Arrange(w.world, layout)
-	w.driver, w.err = s.bench.Drive(w.world, s.autoscalingTime)
+	w.driver, w.err = s.bench.Drive(w.world, s.autoscalingTime) // the driver can reduce the load, as it does while autoscalers converge
 	return w
 }
 

@@ -36,18 +36,20 @@ func (s subject) failsAndRepairs(kind string) bool {
 // ofRegister covers a replicated register: quorum availability, messages per operation, and stale
 // reads caused by clock skew.
 func ofRegister(s subject) form {
-	places := s.System(s.system).Options.Places()
+	places := s.System(s.system).Options.Places() // where its machines are
 	n := places.Machines()
 	onePartition := s.hasFault("partition") && s.fault.Lasts && s.fault.Every == nil
-	fixedRatePerSite := s.load.Pinned && s.load.Open != nil
+	fixedRatePerSite := s.load.Pinned && s.load.Open != nil // Pinned: clients call only machines at their own site
 	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
-	onlyQuorumMatters := n == 1 || places.Coordinators != nil
+	onlyQuorumMatters := n == 1 || places.Coordinators != nil // Coordinators: separate machines that serve the clients
+	// These message types are the request and response of the query phase and of the store phase.
 	faultFreePhases := s.Args["kinds"] == "query+report+store+stored" && len(s.Faults) == 0
 	skewedScript := len(s.load.Script) == 3 && s.Clocks.Offset != nil // two writes and a read
 	switch name := s.Measure.Name; {
 	case name == "yield" && spansPartition:
 		return ofPartition(s)
 	case s.isCrashAvailability() && onlyQuorumMatters:
+		// The argument kind is reads or writes, and the settings read and write are the quorum sizes.
 		if quorum := strings.TrimSuffix(s.Args["kind"], "s"); s.hasSetting(quorum) {
 			return form{fmt.Sprintf("at-least(SYSTEM.%s, %d, %s)", quorum, n, up), "a quorum of machines that fail independently"}
 		}
@@ -69,7 +71,7 @@ func ofPartition(s subject) form {
 	var lost, all []string
 	for _, name := range s.Args.Loads() {
 		for _, kind := range []struct{ quorum, share string }{{"read", "load.%s.reads"}, {"write", "(1 - load.%s.reads)"}} {
-			if !strings.HasPrefix(kind.quorum+"s", s.Args["kind"]) {
+			if !strings.HasPrefix(kind.quorum+"s", s.Args["kind"]) { // the measure may count only reads or only writes
 				continue
 			}
 			rate := fmt.Sprintf("load.%s.open * "+kind.share, name, name)
@@ -109,7 +111,7 @@ func (s subject) quorum(key string) int64 {
 	if n, err := strconv.ParseInt(s.setting(key).Text, 10, 64); err == nil {
 		return n
 	}
-	if s.setting("protocol").Text == "lww" {
+	if s.setting("protocol").Text == "lww" { // last writer wins
 		return 1
 	}
 	return s.System(s.system).Options.Places().Machines()/2 + 1
@@ -135,12 +137,12 @@ func (s subject) reachable(site string) (replicas int64) {
 func ofPrimary(s subject) form {
 	const checks = "dns-failover(SYSTEM.route.interval, SYSTEM.route.threshold, SYSTEM.route.timeout, "
 	writer := slices.IndexFunc(s.Loads, func(l experiments.Load) bool { return l.Calls == s.system && l.Open != nil && l.Reads < 1 })
-	behind := "" // a formula for the mean number of writes not yet replicated
-	lags := s.setting("ack").Text == "none" && s.setting("lag").Text != "0s"
+	behind := ""                                                             // a formula for the mean number of writes not yet replicated
+	lags := s.setting("ack").Text == "none" && s.setting("lag").Text != "0s" // asynchronous replication, with a delay
 	if writer >= 0 && lags {
 		behind = fmt.Sprintf("load.%[1]s.open * (1 - load.%[1]s.reads) * SYSTEM.lag", s.Loads[writer].Name)
 	}
-	byChecks := s.setting("route.by").Text == "checks" && s.hasFault("crash")
+	byChecks := s.setting("route.by").Text == "checks" && s.hasFault("crash") // health checks update the DNS record
 	lagsAndCrashes := behind != "" && s.hasFault("crash")
 	lagsWithoutFaults := behind != "" && len(s.Faults) == 0
 	switch name := s.Measure.Name; {
@@ -148,9 +150,9 @@ func ofPrimary(s subject) form {
 		return form{behind, "one crash loses the writes that were not yet shipped"}
 	case name == "stale" && lagsWithoutFaults:
 		return form{"1 - exp(-" + behind + ")", "reads of a single key at a standby"}
-	case name == "failover" && s.Args["step"] == "reroute" && byChecks:
+	case name == "failover" && s.Args["step"] == "reroute" && byChecks: // the step in which the DNS record changes
 		return form{checks + "0s)", "a standby is promoted before the health checks fail"}
-	case name == "rto" && byChecks && s.load.Open != nil:
+	case name == "rto" && byChecks && s.load.Open != nil: // the time from the fault until a client is served again
 		return form{checks + "SYSTEM.route.ttl) + LOAD.users / LOAD.open", "health checks, half a TTL and the gap between two requests"}
 	case s.isCrashAvailability() && s.System(s.system).Options.Places().Machines() == 1:
 		return form{up, "one machine that fails and is repaired"}
@@ -160,8 +162,8 @@ func ofPrimary(s subject) form {
 	return form{}
 }
 
-// ofDetector covers how often and for how long the NFD-S failure detector suspects a healthy
-// machine.
+// ofDetector covers how often and for how long NFD-S, the failure detector of Chen, Toueg and Aguilera
+// for synchronised clocks, suspects a healthy machine. Its margin is how long a heartbeat may take to arrive.
 func ofDetector(s subject) form {
 	margin, link := "3 * SYSTEM.heartbeat", "0, links.default"
 	if s.hasSetting("detector.margin") {
@@ -174,6 +176,7 @@ func ofDetector(s subject) form {
 	}
 	of := "(SYSTEM.heartbeat, " + margin + ", " + link + ")"
 	formulas := map[string]string{
+		// The time between false suspicions, their duration, and the share of time without one.
 		"mtbf mistake": "nfd-s-recurrence" + of, "mistaken ": "nfd-s-duration" + of, "accuracy ": "1 - nfd-s-duration" + of + " / nfd-s-recurrence" + of,
 	}
 	return form{formulas[s.Measure.Name+" "+s.Args["event"]], "one standby monitors the primary over the default link"}
@@ -184,8 +187,10 @@ func ofDetector(s subject) form {
 func ofService(s subject) form {
 	calls := s.setting("calls").Entries
 	fractionalCores := s.hasSetting("cores") && strings.Contains(s.setting("cores").Text, ".")
-	beyondFormulas := s.hasSetting("service-after") || s.hasSetting("connections") || fractionalCores
-	plainQueue := len(calls) == 0 && s.Window.Steady && s.hasSetting("service")
+	worksAfterCalls := s.hasSetting("service-after") // more processing time, once downstream calls have succeeded
+	limitsConnections := s.hasSetting("connections")
+	beyondFormulas := worksAfterCalls || limitsConnections || fractionalCores
+	plainQueue := len(calls) == 0 && s.Window.Steady && s.hasSetting("service") // service: the service time
 	switch {
 	case len(s.Faults) > 0 || s.load.Open == nil:
 	case beyondFormulas:
@@ -199,12 +204,13 @@ func ofService(s subject) form {
 
 // ofCall covers retry amplification, and the success rate of a call with retries or a bulkhead.
 func ofCall(s subject, callee string) form {
-	call, fails := "calls."+callee, "systems."+callee+".errors"
+	call, fails := "calls."+callee, "systems."+callee+".errors" // errors: the share of requests that fail
 	attempts := "(1 - power(" + fails + ", 1 + SYSTEM." + call + ".retry.times)) / (1 - " + fails + ")"
 	assumes := "attempts fail independently"
 	if s.hasSetting(call + ".budget") {
 		attempts, assumes = "(1 + SYSTEM."+call+".budget.ratio)", assumes+", and the retry budget is used up"
 	}
+	// retry.on selects the failures that are retried, and retry.writes whether writes are.
 	retriesConditionally := s.hasSetting(call+".retry.on") || s.hasSetting(call+".retry.writes") || s.hasSetting(call+".deadline")
 	switch name := s.Measure.Name; {
 	case retriesConditionally:
@@ -233,7 +239,7 @@ func ofQueue(s subject) form {
 	case s.System(s.system).Options.Places().Machines() == 1 || balance == "random":
 	case balance == "round-robin":
 		sojourn = "round-robin(LOAD.open, SYSTEM.service, SYSTEM.machines)"
-	case balance == "two-choices":
+	case balance == "two-choices": // the shortest of a few random queues: Mitzenmacher's supermarket model
 		sojourn = "supermarket(LOAD.open, SYSTEM.service, SYSTEM.machines, SYSTEM.choices)"
 	default:
 		return form{}
@@ -244,16 +250,18 @@ func ofQueue(s subject) form {
 			return form{}
 		}
 		rejected, sojourn = "m-m-c-k("+station+", SYSTEM.queue)", "m-m-c-k-sojourn("+station+", SYSTEM.queue)"
-		if s.setting("queue").Text == "0" { // with service times of any law
+		if s.setting("queue").Text == "0" { // with service times of any distribution
 			rejected, sojourn = "erlang-b("+station+")", "SYSTEM.service"
 		}
 		served, assumes = "LOAD.open * (1 - "+rejected+")", "Poisson arrivals from one workload"
 	}
 	wait := "(" + sojourn + " - SYSTEM.service)"
 	formulas := map[string]string{
+		// number is the mean number of requests in the service, and queue that of those waiting.
 		"sojourn": sojourn, "wait": wait, "number": served + " * " + sojourn, "queue": served + " * " + wait,
 		"utilisation": served + " * SYSTEM.service / SYSTEM.machines / " + servers,
 	}
+	// waited is the share of requests that have to queue.
 	switch function, _, _ := strings.Cut(sojourn, "("); {
 	case function == "erlang-c" && singleServer:
 		formulas["waited"] = formulas["utilisation"]
@@ -283,12 +291,12 @@ func ofArray(s subject) form {
 		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)" // seek, half a rotation at 7,200 rpm, transfer
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
-	disksFail := s.failsAndRepairs("fail")
+	disksFail := s.failsAndRepairs("fail") // the fault that breaks a disk
 	oneHardDisk := s.setting("disk").Text == "hdd" && s.setting("disks").Text == "1"
-	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0
+	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0 // keys: random access, not sequential
 	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")
 	switch name := s.Measure.Name; {
-	case name == "ios" && s.Args["kind"] != "" && healthy:
+	case name == "ios" && s.Args["kind"] != "" && healthy: // disk operations per request; kind is reads or writes
 		return form{"raid-" + strings.TrimSuffix(s.Args["kind"], "s") + "(SYSTEM.level, SYSTEM.disks)", "small requests, and all disks work"}
 	case name == "iops" && seeks:
 		return form{"1 / " + read, "one random read at a time"}
@@ -300,7 +308,7 @@ func ofArray(s subject) form {
 	case s.Args["event"] != "loss" || slices.ContainsFunc(s.Closed(), func(c experiments.Closed) bool { return c.Measure == s.Text }):
 	case name == "mtbf":
 		return form{mttdl, "short repairs, and no unreadable sectors"}
-	case name == "P":
+	case name == "P": // the probability of data loss within the run
 		return form{"1 - exp(-measure.to / (" + mttdl + "))", "short repairs, and no unreadable sectors"}
 	}
 	return form{}

@@ -53,8 +53,8 @@ func (s subject) isBeyondTheory() bool {
 		})
 }
 
-// Remark returns the note that suggests entries for "reference", or "" if there are none. Unless
-// all is set, it lists only the first few.
+// Remark returns the note that suggests entries for "reference", the scenario's list of expected results,
+// or "" if there are none. Unless all is set, it lists only the first few.
 func Remark(f *experiments.File, all bool) string {
 	const few = 3
 	entries := Entries(f)
@@ -93,7 +93,7 @@ func Entries(f *experiments.File) (entries []string) {
 // hasChosen reports whether the file uses syntax from after formulas became explicit. Its author
 // then needs no suggestions.
 func hasChosen(tree *document.Node) bool {
-	if tree.Get("conclusion") != nil {
+	if tree.Get("conclusion") != nil { // the key for a summary of the result, which is such syntax
 		return true
 	}
 	reference := tree.Get("reference")
@@ -146,11 +146,12 @@ func tolerance(m experiments.Expression) string {
 func newSubject(s *experiments.Scenario, m experiments.Expression, system string) (about subject, ok bool) {
 	about = subject{Scenario: s, Expression: m, system: system}
 	stops := func(f experiments.Fault) bool {
-		return slices.Contains([]string{"partition", "crash", "fail"}, f.Kind.Name)
+		return slices.Contains([]string{"partition", "crash", "fail"}, f.Kind.Name) // fail breaks a disk
 	}
 	if i := slices.IndexFunc(s.Faults, stops); i >= 0 {
 		about.fault = s.Faults[i]
 	}
+	// Measures name their system or workload in one of these arguments. Of a list a+b, the first counts.
 	named, _, _ := strings.Cut(cmp.Or(m.Args["system"], m.Args["caller"], m.Args["load"], m.Args["of"], system), "+")
 	i := slices.IndexFunc(s.Loads, func(l experiments.Load) bool { return l.Calls == system && (named == system || named == l.Name) })
 	if i >= 0 {
