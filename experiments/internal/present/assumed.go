@@ -28,7 +28,7 @@ func assumedNotes(all []rates.Assumption) (notes []string) {
 }
 
 // assumedBreakEvenNotes says by which factor all assumed failure rates must change to reverse the verdict. y must
-// come from judgedYears.
+// come from judgedYears, so that it has the numbers that the goal applies to.
 func assumedBreakEvenNotes(y OneYear) []string {
 	const flipsAt = "The goal would be %s if all assumed failures occurred %s times as often."
 	applies := len(y.Assumed) > 0 && y.Goal != 0

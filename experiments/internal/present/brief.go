@@ -26,8 +26,8 @@ import (
 // find --most: Best is the highest value that meets the goals, and Next the lowest that misses them or
 // cannot be run.
 
-// Brief is the result for one variant as the lab's designer shows it. It has the same English sentences as
-// the terminal, split up so that the browser can lay them out.
+// Brief is the result for one variant as the lab's design editor shows it. It has the same English sentences
+// as the terminal, split up so that the browser can lay them out.
 type Brief struct {
 	Gist     string   // the result in a few words
 	Facts    []string // short qualifications that must be shown wherever Gist is
@@ -50,6 +50,7 @@ type BriefRow struct {
 // SpofBrief summarizes a search for single points of failure, omitting failures without impact. whole is
 // false while the search is still running.
 func SpofBrief(r *spof.Result, whole bool) Brief {
+	// Given demotes the caveats that can only confirm the verdict.
 	b := Brief{Gist: "No single point of failure", Headline: spofParagraph(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: spofNotes(r)}
 	partly := r.Singles(spof.Degrades)
 	allRecover := partly == nil && r.Singles(spof.Undecided) == nil
@@ -57,7 +58,7 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	case r.Status == spof.Found:
 		b.Gist = words.Agree(len(r.Points), "Single point of failure: ", "Single points of failure: ") + lossLabels(r.Singles(spof.Stops))
 	case r.Regions(spof.Stops) != nil:
-		b.Gist = "Lasting outage after losing " + anyLoss(r.Regions(spof.Stops), namesInSentence)
+		b.Gist = "Lasting outage after losing " + lossNamesWithOr(r.Regions(spof.Stops), namesInSentence)
 	case r.PodLosses() != nil && allRecover:
 		l := r.PodLosses()[0]
 		b.Gist = "Loses every pod of " + listUpTo(words.Quoted(l.AllPodsOf), namesInAside) + " along with " + targetName(l)
@@ -91,6 +92,7 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 // YearBrief summarizes a yearly estimate. An interrupted estimate gets fewer notes, because most notes
 // need the final numbers.
 func YearBrief(y OneYear) Brief {
+	// judged has the numbers that the goal applies to, which may count incomplete asynchronous work.
 	judged, unit := judgedYears([]OneYear{y})
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
 	pending := y.Interrupted && !y.Missed
@@ -102,7 +104,7 @@ func YearBrief(y OneYear) Brief {
 	}
 	b := Brief{Gist: availabilityOrBounds(r, "Between"), Headline: strings.Join(append(sentences, topCauseSentences(alone)...), " ")}
 	bad, unseen := downtimeAndAllowance(r)
-	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
+	if !isFarBelowUpperBound(r) { // a bound in nines would look worse than the estimate of a worse design
 		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
 	} else if y.Interrupted {
 		b.Gist, b.Facts = earlyGist(r), []string{triedModes(r)}
@@ -131,7 +133,7 @@ func YearBrief(y OneYear) Brief {
 	}
 	b.Notes = []string{fmt.Sprintf("Failures too rare to appear in the simulations could add up to %s %s a year.", unseen, unit)}
 	if !y.Interrupted {
-		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], judged, unit))
+		b.Notes = slices.Concat(b.Notes, inputRangeNotes(judged[0]), yearNotes(judged[0], judged, unit))
 	}
 	b.Caveats = yearCaveats([]OneYear{y})
 	return b
@@ -189,11 +191,11 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 	case missed:
 		b.Gist = "Less than " + c.valueLabel(c.Next)
 	}
-	if at := c.Bottleneck; at != nil && at.Utilisation >= busyHigh {
+	if at := c.Bottleneck; at != nil && at.Utilisation >= bottleneckUtilisation {
 		b.Rows = []BriefRow{{System: at.System, Name: resourceName(*at), Says: fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.valueLabel(c.Best))}}
 	}
-	c.Qualify(new(experiments.File))
-	b.Caveats = c.RankedCaveats.Only(caveat.Unreached)
+	c.Qualify(new(experiments.File))                   // sets RankedCaveats
+	b.Caveats = c.RankedCaveats.Only(caveat.Unreached) // systems that no workload reaches
 	if whole {
 		const withUnmeasuredNote = false // it goes into the headline instead
 		b.Headline, b.Notes, b.Caveats = c.Headline(), c.notes(withUnmeasuredNote), c.RankedCaveats

@@ -7,8 +7,8 @@ import (
 
 // ReviewBrief is what a review adds to a YearBrief, in the sentences of its page.
 type ReviewBrief struct {
-	Verdict       string // empty while it is pending
-	Qualification string
+	Verdict       string     // empty while it is pending
+	Qualification string     // the caveats on the verdict, and why it is undecided if it is
 	Advice        AdviceText // empty before the verdict
 	Capacity      string     // empty until the review is finished
 }
@@ -17,10 +17,10 @@ type ReviewBrief struct {
 func (r *Review) BriefIn(l language.Language) (b ReviewBrief) {
 	v := r.view(l)
 	var doubt string
-	if !r.Interrupted {
+	if !r.Interrupted { // the yearly estimate is complete
 		b.Verdict, b.Advice, doubt = v.headline(), v.advice(), v.whyUndecided()
 	}
-	if !r.Unfinished {
+	if !r.Unfinished { // so are the searches for remedies and capacity
 		b.Capacity = v.capacity()
 	}
 	v.year.Interrupted, v.unfinished = false, false // only the caller knows whether the work goes on

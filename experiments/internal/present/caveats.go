@@ -29,14 +29,14 @@ func RemarksWithoutWindow(file *experiments.File) []string {
 	return slices.Concat(ofInputs, others.Without(onlyOfRuns...).Warnings())
 }
 
-// firstParagraph is an answer with the caveats that could overturn it.
-func firstParagraph(answer string, all caveat.List) string {
+// withLeadingCaveats is an answer with the caveats that could overturn it.
+func withLeadingCaveats(answer string, all caveat.List) string {
 	leading, _ := all.Split()
 	return leading.After(answer)
 }
 
-// laterCaveats returns the texts of the caveats that are printed below the table.
-func laterCaveats(all caveat.List) []string {
+// caveatsBelowTable returns the texts of the caveats that are printed below the table.
+func caveatsBelowTable(all caveat.List) []string {
 	_, rest := all.Split()
 	return rest.Strings()
 }

@@ -75,7 +75,7 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	if free == nil {
 		c.Axes = []CurveAxis{c.variantAxis(file)}
 	}
-	c.Qualify(file)
+	c.Qualify(file) // sets RankedCaveats
 	c.RankedCaveats = c.RankedCaveats.With(c.referenceCaveats()...).Ranked()
 	return c
 }
@@ -119,14 +119,15 @@ func groupedBy[T any](all []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// isWhole reports whether measure is name(...) over the whole run, with no second argument such as "during
-// cut".
-func isWhole(measure, name string) bool {
+// isWholeRunMeasure reports whether measure is name(...) over the whole run, with no second argument such
+// as "during cut".
+func isWholeRunMeasure(measure, name string) bool {
 	return strings.HasPrefix(measure, name+"(") && !strings.Contains(measure, ",")
 }
 
 // referenceOf returns the scenario's first reference formula for yield or fulfilled, or nil. It prefers
-// fulfilled if ofWork is set, and yield otherwise.
+// fulfilled, which also requires a request's asynchronous work to complete, if ofWork is set, and yield
+// otherwise.
 func referenceOf(s *experiments.Scenario, ofWork bool) *YearReference {
 	names := []string{"yield", "fulfilled"}
 	if ofWork {
@@ -134,7 +135,7 @@ func referenceOf(s *experiments.Scenario, ofWork bool) *YearReference {
 	}
 	for _, name := range names {
 		for _, r := range s.References {
-			if isWhole(r.Measure, name) && r.Expected >= 0 {
+			if isWholeRunMeasure(r.Measure, name) && r.Expected >= 0 {
 				// The last bits of a formula differ between processors, so keep 13 decimal places.
 				const scale = 1e13
 				downtime := stats.Round(math.Round((1-r.Expected)*scale) / scale * year.Minutes)
@@ -165,7 +166,7 @@ func ReadCurves(folder Folder) (*Curves, error) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
 	}
 	if c.RankedCaveats == nil {
-		c.Qualify(new(experiments.File))
+		c.Qualify(new(experiments.File)) // rebuilds them from the points
 	}
 	return c, nil
 }
@@ -196,6 +197,7 @@ func (c *Curves) Only(variant string) *Curves {
 	if c.Axes[0].Path == "" {
 		only.Axes[0] = only.variantAxis(new(experiments.File))
 	}
+	// Rebuild the caveats from the remaining points and the warnings about the scenario file.
 	only.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
 	for _, differs := range c.RankedCaveats.Only(caveat.ReferenceDiffers) {
 		if differs.ID == variant {
@@ -255,7 +257,7 @@ func (p YearPoint) cannotPass() bool { return p.Unmodelled() || p.NoAllClear != 
 // counts such a cause as 0, so only the confidence interval is shown.
 func (p YearPoint) hasOnlyInterval() bool {
 	const fiveNines = 1e-5 * year.Minutes // less downtime hardly matters, even without a goal
-	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.downtime().High > cmp.Or(p.Budget, fiveNines)
+	return p.Result != nil && isFarBelowUpperBound(p.Judged()) && p.downtime().High > cmp.Or(p.Budget, fiveNines)
 }
 
 // estimated reports whether the configuration has a point estimate that is fit to show.

@@ -51,9 +51,9 @@ func (v curve) all(is func(YearPoint) bool) bool {
 	return !v.some(func(p YearPoint) bool { return !is(p) })
 }
 
-// byInterest orders lines for display: those that cross the goal, then those that reach it, then others
-// with a result, then the rest.
-func byInterest(a, b curve) int {
+// goalCrossingFirst orders lines for display: those that cross the goal, then those that reach it, then
+// others with a result, then the rest.
+func goalCrossingFirst(a, b curve) int {
 	rank := func(v curve) int {
 		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.estimateMeetsGoal), len(v.known) > 0, true}, true)
 	}
@@ -109,6 +109,7 @@ func (v curve) answer(unit string) string {
 // figure's title. others has the qualifications, each with a leading space.
 func (v curve) sentences(unit string) (first, others string) {
 	who, goal, path := quotedOr(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
+	// Unknown: too few trials for a point estimate, an unmodelled architecture, or possibly missing calls.
 	hasUnknowns := v.some(YearPoint.hasOnlyInterval) || v.some(YearPoint.cannotPass)
 	switch {
 	case len(v.known) == 0:
@@ -150,7 +151,7 @@ func (v curve) sentences(unit string) (first, others string) {
 func (v curve) whereMet() string {
 	isMet := func(p YearPoint) bool { return p.Met }
 	switch {
-	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != standsMet }):
+	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != standsMet }): // another expectation is not met
 		return " Downtime alone is within the error budget at " + v.where(isMet) + "."
 	case v.all(func(p YearPoint) bool { return p.Met || !p.estimateMeetsGoal() }):
 		if v.hasThreshold() && !v.axis.isCount() { // the crossing itself has no verdict
@@ -182,6 +183,7 @@ func (v curve) hasThreshold() bool {
 	}
 	x := v.Crossings[0]
 	for k, p := range v.points {
+		// The crossing lies between the values with indexes After and After+1.
 		onReachingSide := (k > x.After) == x.ReachedAbove
 		if p.estimateMeetsGoal() != onReachingSide {
 			return false
@@ -258,7 +260,7 @@ func (v curve) extremes(unit string) string {
 // printedShare formats the availability of a configuration. It allows for unobserved failures only if the
 // figure does, so that text and figure agree.
 func (p YearPoint) printedShare() string {
-	if p.showsAllowance() {
+	if p.drawsUnobservedBound() {
 		return availabilityOrBounds(p.Judged(), "between")
 	}
 	return resolvedAvailability(p.Judged().Availability)
@@ -268,7 +270,7 @@ func (p YearPoint) printedShare() string {
 // the side that reaches the goal. It also returns a sentence on the confidence interval, with a leading
 // space.
 func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
-	gap := a.Places[x.After+1] - a.Places[x.After]
+	gap := a.Places[x.After+1] - a.Places[x.After] // between the values on either side of the crossing
 	condition = "if " + a.Subject + " at most " + a.formatPosition(x.Value, gap, math.Floor)
 	if x.ReachedAbove {
 		condition = "if " + a.Subject + " at least " + a.formatPosition(x.Value, gap, math.Ceil)

@@ -57,7 +57,7 @@ type Crossing struct {
 // arrangeAlong arranges the configurations along the axis of, with one line for each combination of a variant and
 // values of the other axes.
 func (c *Curves) arrangeAlong(file *experiments.File, of experiments.Axis, others []experiments.Axis) CurveAxis {
-	axis, place := figures.Along(of)
+	axis, place := figures.Along(of) // the plot's axis, and the position of each value on it
 	label, unit, _ := strings.Cut(axis.Label, ", ")
 	a := CurveAxis{Path: of.Path, Label: label, Unit: cmp.Or(axis.Unit, unit), Logarithmic: axis.Scale == plots.Logarithmic, Labels: labelsOf(file, of.Path)}
 	a.Values = slices.SortedFunc(slices.Values(of.Values), func(x, y string) int { return cmp.Compare(place[x], place[y]) })
@@ -133,7 +133,8 @@ func labelsOf(file *experiments.File, path string) *CurveLabels {
 	}
 	for _, f := range file.Figures {
 		isCurve := f.Kind == experiments.FigureCurve || f.Kind == experiments.FigureNines
-		isShare := slices.ContainsFunc(f.Y, func(y string) bool { return isWhole(y, "yield") || isWhole(y, "fulfilled") })
+		// fulfilled is the yield that also requires a request's asynchronous work to complete.
+		isShare := slices.ContainsFunc(f.Y, func(y string) bool { return isWholeRunMeasure(y, "yield") || isWholeRunMeasure(y, "fulfilled") })
 		if plotsAvailability := isCurve && isShare; plotsAvailability && f.X == path {
 			return &CurveLabels{f.Title, f.Labels.X, f.Labels.Y, f.Labels.Names, f.Labels.Caption}
 		}
@@ -159,6 +160,7 @@ func subjectOf(file *experiments.File, path string) string {
 		"every":  "the time between occurrences of " + fault + " is",
 		"for":    fault + " lasts",
 	}
+	// Life and Mend hold the keys life and repair.
 	couldBeMeant := func(f experiments.Fault) bool { return f.Name != name && (f.Life != nil || f.Mend != nil) }
 	if !slices.ContainsFunc(s.Faults, couldBeMeant) {
 		subjects["repair"] = "a repair takes"

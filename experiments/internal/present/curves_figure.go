@@ -52,7 +52,7 @@ func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 		all = append(all, figures.Drawn{Name: name, Title: title, Alt: title, Figure: f})
 	}
 	for i, a := range c.Axes {
-		// The first axis shows every point. Another one is drawn if that takes few sheets.
+		// The first axis shows every point. Another one is drawn if that takes few figures.
 		if sheets := c.sheets(a); i == 0 || len(sheets) <= extraSheetsMax {
 			for _, lines := range sheets {
 				f := c.nines(lines)
@@ -103,7 +103,7 @@ func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 // axis.
 func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
-	lead := slices.MinFunc(all, byInterest)
+	lead := slices.MinFunc(all, goalCrossingFirst)
 	others := slices.DeleteFunc(studyAxes(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
 		if len(v.known) == 0 {
@@ -117,7 +117,7 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 		sheets = slices.AppendSeq(sheets, slices.Chunk(lines, plots.AvailabilityLines))
 	}
 	slices.SortStableFunc(sheets, func(a, b []curve) int {
-		return byInterest(slices.MinFunc(a, byInterest), slices.MinFunc(b, byInterest))
+		return goalCrossingFirst(slices.MinFunc(a, goalCrossingFirst), slices.MinFunc(b, goalCrossingFirst))
 	})
 	return sheets
 }
@@ -125,7 +125,7 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 // nines draws availability, on a scale of nines, for some lines of one axis. The most interesting line
 // provides the title.
 func (c *Curves) nines(lines []curve) plots.Availability {
-	lead := slices.MinFunc(lines, byInterest)
+	lead := slices.MinFunc(lines, goalCrossingFirst)
 	f := plots.Availability{Downtime: "downtime a year"}
 	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
 	if c.unit() != downtimeUnit {
@@ -149,7 +149,8 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	var points []YearPoint
 	for _, v := range lines {
 		line, more := v.plotted()
-		for _, s := range estimatedShares(yearsOn(lines...)) {
+		// Add the other ratios that the scenario reports, such as the share of stale reads.
+		for _, s := range estimatedShares(resultsOnLines(lines...)) {
 			more.Shares = append(more.Shares, plots.Line{Name: s.Measure, Points: v.shareSamples(s)})
 		}
 		f.Lines = append(f.Lines, line)
@@ -166,7 +167,8 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if others := c.RankedCaveats.Only(caveat.UnobservedLoss); others != nil {
 		f.Caption += others[0].Statement() + " "
 	}
-	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.showsAllowance); f.UnseenInTable {
+	// UnseenInTable keeps the bounds that include unobserved failures out of the drawing.
+	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.drawsUnobservedBound); f.UnseenInTable {
 		f.Caption += c.allowanceNote(points, c.unit()+" a year")
 	} else {
 		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
@@ -202,10 +204,10 @@ func midSentence(label string) string {
 	return capitalisedWord.ReplaceAllStringFunc(label, strings.ToLower)
 }
 
-// showsAllowance reports whether the figure must draw the bound that includes unobserved failures. Without a
-// goal, no simulation is spent on lowering that bound, so it says little about the design. It is then
-// drawn only if nothing else can be, or if the result is from a release without stress tests.
-func (p YearPoint) showsAllowance() bool {
+// drawsUnobservedBound reports whether the figure must draw the bound that includes unobserved failures.
+// Without a goal, no simulation is spent on lowering that bound, so it says little about the design. It is
+// then drawn only if nothing else can be, or if the result is from a release without stress tests.
+func (p YearPoint) drawsUnobservedBound() bool {
 	return p.Result != nil && (p.Goal > 0 || p.hasOnlyInterval() || p.downtime().High == 0 || len(p.Modes) == 0)
 }
 

@@ -51,7 +51,8 @@ func (c *Curves) Page(src Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Shards keep only the resolved scenario, and their merge must give the same page.
+	// A sweep that is split across computers (shards) stores only the scenario with its defaults written
+	// out, and merging the shards must give the same page.
 	scenario := layout.Section{Title: v.say("Scenario")}
 	scenario.Add(layout.Folded{Title: v.Text("Every parameter, defaults written out"), Blocks: []layout.Block{scenarioCode(src.File.Tree)}})
 	d := src.document(v.say("Availability over a year"), c.Stamp, c.Seed)
@@ -65,7 +66,7 @@ func (c *Curves) Page(src Source) ([]byte, error) {
 // most interesting lines.
 func (v curvesView) verdictSection() (s layout.Section) {
 	c := v.curves
-	count := map[layout.Tone]int{layout.Open: len(c.Points) - len(v.points)} // a refused point is undecided
+	count := map[layout.Tone]int{layout.Open: len(c.Points) - len(v.points)} // a point without an estimate is undecided
 	for _, p := range v.points {
 		count[p.tone()]++
 	}
@@ -81,7 +82,7 @@ func (v curvesView) verdictSection() (s layout.Section) {
 	}
 	lines := c.curves(c.Axes[0])
 	var answers layout.List
-	for _, line := range slices.SortedStableFunc(slices.Values(lines), byInterest)[:min(len(lines), curvesShown)] {
+	for _, line := range slices.SortedStableFunc(slices.Values(lines), goalCrossingFirst)[:min(len(lines), curvesShown)] {
 		answers = append(answers, c.answer(line))
 	}
 	s.Add(verdict, append(answers, c.shareAnswers(lines)...))

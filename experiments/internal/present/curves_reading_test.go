@@ -48,7 +48,7 @@ func TestCurvesStateTheirUncertainty(t *testing.T) {
 	if text := toldCurves(c.Only("one")); strings.Contains(text, "tolerance") {
 		t.Errorf("the formula fits one machine:\n%s", text)
 	}
-	if note := ruleNotes(c.Points[5].OneYear)[0]; !strings.Contains(note, "0.00058 [0.00016, 3.0]") {
+	if note := lossAndExpectationNotes(c.Points[5].OneYear)[0]; !strings.Contains(note, "0.00058 [0.00016, 3.0]") {
 		t.Errorf("year says %q", note)
 	}
 }

@@ -9,7 +9,8 @@ import (
 )
 
 // referenceCaveats returns a caveat for each variant in which a whole confidence interval lies outside the
-// tolerance of the reference formula. The caveat's ID is the variant, so that Only can select it.
+// tolerance of the reference formula, the scenario's analytical prediction of yearly downtime (BadMinutes).
+// The caveat's ID is the variant, so that Curves.Only can select it.
 func (c *Curves) referenceCaveats() (all caveat.List) {
 	for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.Variant }) {
 		var where, values []string
@@ -29,7 +30,7 @@ func (c *Curves) referenceCaveats() (all caveat.List) {
 		}
 		if where != nil {
 			differs := caveat.New(caveat.ReferenceDiffers, nil, values...)
-			differs.ID, differs.Where = points[0].Variant, c.byVariant(where)
+			differs.ID, differs.Where = points[0].Variant, c.shortenToVariants(where)
 			all = append(all, differs)
 		}
 	}
@@ -38,7 +39,7 @@ func (c *Curves) referenceCaveats() (all caveat.List) {
 
 // comparedWithReference returns the simulated minutes of the measure that the reference formula predicts.
 func (p YearPoint) comparedWithReference() year.Estimate {
-	if isWhole(p.Reference.Measure, "fulfilled") {
+	if isWholeRunMeasure(p.Reference.Measure, "fulfilled") {
 		return cmp.Or(p.Fulfilled, p.Result).BadMinutes
 	}
 	return p.BadMinutes

@@ -18,8 +18,8 @@ import (
 // ShareFigure is the name of the first figure of a reported share. Further ones are numbered.
 const ShareFigure = "share"
 
-// yearsOn returns the results of all configurations on the lines.
-func yearsOn(lines ...curve) (all []OneYear) {
+// resultsOnLines returns the results of all configurations on the lines.
+func resultsOnLines(lines ...curve) (all []OneYear) {
 	for _, v := range lines {
 		for _, p := range v.points {
 			all = append(all, p.OneYear)
@@ -30,7 +30,7 @@ func yearsOn(lines ...curve) (all []OneYear) {
 
 // shareAnswers name the points at which each reported share is lowest and highest.
 func (c *Curves) shareAnswers(lines []curve) (all []string) {
-	for _, s := range estimatedShares(yearsOn(lines...)) {
+	for _, s := range estimatedShares(resultsOnLines(lines...)) {
 		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.estimateOf(s.Measure) == nil })
 		byShare := func(a, b YearPoint) int {
 			return cmp.Compare(a.estimateOf(s.Measure).Value, b.estimateOf(s.Measure).Value)
@@ -49,7 +49,7 @@ func (c *Curves) shareAnswers(lines []curve) (all []string) {
 // the downtime table shows.
 func (p *Page) shareTables(all []curve, values []int) {
 	const linesPerTable = 2 // fit into 80 columns with their intervals
-	for _, s := range estimatedShares(yearsOn(all...)) {
+	for _, s := range estimatedShares(resultsOnLines(all...)) {
 		p.Verbatim(p.Wrap(s.Measure+" over the year:", p.Style.Width))
 		for lines := range slices.Chunk(all, linesPerTable) {
 			rows := []table.Row{{report.ShortPath(all[0].axis.Path)}}
@@ -71,7 +71,7 @@ func (p *Page) shareTables(all []curve, values []int) {
 // shareCurves draws each reported share along the lines of a figure of the availability.
 func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
 	axis := lines[0].axis
-	for _, s := range estimatedShares(yearsOn(lines...)) {
+	for _, s := range estimatedShares(resultsOnLines(lines...)) {
 		f := plots.Curve{
 			Title: s.Measure + " over a year, by " + cmp.Or(midSentence(cmp.Or(axis.Labels, new(CurveLabels)).X), axis.Label, "variant"),
 			X:     axis.plotted(), Y: plots.Axis{Label: s.Label + ", %"}, Provenance: c.provenance(),

@@ -29,13 +29,13 @@ const (
 // Tell prints what sweep --year prints.
 func (c *Curves) Tell(p *Page) {
 	all := c.curves(c.Axes[0])
-	first := slices.SortedStableFunc(slices.Values(all), byInterest)[:min(len(all), curvesShown)]
+	first := slices.SortedStableFunc(slices.Values(all), goalCrossingFirst)[:min(len(all), curvesShown)]
 	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
 	for _, v := range first[1:] {
 		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
 	}
-	p.notes(c.shareAnswers(all))
-	leading, _ := c.RankedCaveats.Split()
+	p.notes(c.shareAnswers(all))          // on other reported ratios, such as stale reads
+	leading, _ := c.RankedCaveats.Split() // those that could overturn the answer
 	p.notes(leading.Strings())
 	p.Line("")
 	values, notes := shownValues(first), c.notes()
@@ -45,7 +45,7 @@ func (c *Curves) Tell(p *Page) {
 	if len(first) < len(all) {
 		all = first
 	}
-	if estimatedShares(yearsOn(all...)) != nil {
+	if estimatedShares(resultsOnLines(all...)) != nil {
 		p.Line("%s a year:", c.unit())
 	}
 	p.curveTable(all, values)
@@ -71,7 +71,8 @@ func (c *Curves) answer(v curve) string {
 	return yearAnswer(years)
 }
 
-// missingCallsSentence returns the first non-empty OneYear.missingCallsSentence on the line.
+// missingCallsSentence returns the line's first warning that an imported scenario may lack calls between
+// services, or "".
 func (v curve) missingCallsSentence() (sentence string) {
 	for _, p := range v.known {
 		sentence = cmp.Or(sentence, p.missingCallsSentence())
@@ -155,7 +156,7 @@ func (p YearPoint) cell() string {
 		narrowMax = 30   // per cent; heuristic: wider intervals are too skewed for ±
 		slack     = 1e-6 // keeps a floating-point error from rounding 5% up to 6%
 	)
-	e, limits := p.downtime(), limitOrNone(p.Budget)
+	e, limits := p.downtime(), roundingLimits(p.Budget)
 	text := formatEstimate(e, limits...)
 	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - slack)
 	isNarrow := side > 0 && side <= narrowMax
@@ -173,7 +174,7 @@ func (p YearPoint) cell() string {
 }
 
 // notes returns the text below the table: its legend, remarks, caveats, and advice for the configuration
-// that is cheapest to decide.
+// that needs the least simulation to get a verdict.
 func (c *Curves) notes() []string {
 	var marks [len(standings)]string
 	var cheapest YearPoint
@@ -199,7 +200,7 @@ func (c *Curves) notes() []string {
 	if sources := references(c.Points); sources != "" {
 		notes[0] += " Column ref. is " + sources + "."
 	}
-	notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats))
+	notes = slices.Concat(notes, c.remarks(), caveatsBelowTable(c.RankedCaveats))
 	if cheapest.Result != nil {
 		const namesMax = 1
 		notes = append(notes, caveat.Scope([]string{c.shortName(cheapest)}, namesMax)+" "+cheapest.Advice)
@@ -215,6 +216,7 @@ func (c *Curves) allowanceNote(points []YearPoint, unit string) string {
 	if unseen == 0 {
 		return "Unobserved failures could add up to 0 " + unit + "."
 	}
+	// Omitted is that allowance, here for the measure that the goal applies to (Judged).
 	weight := func(p YearPoint) float64 { return p.Judged().Omitted.BadMinutes / max(p.downtime().High, p.Budget) }
 	var why string
 	for _, p := range points {
@@ -252,7 +254,7 @@ func (p YearPoint) remarks() (all []string) {
 			all = append(all, strings.TrimSpace(fmt.Sprintf("The expectation %s is %s. %s", r.Text, verdictWord(r.Met, r.Missed), r.Why)))
 		}
 	}
-	return slices.Concat(all, rangeNotes(p.OneYear), shareNotes(p.OneYear))
+	return slices.Concat(all, inputRangeNotes(p.OneYear), ratioMeasureNotes(p.OneYear))
 }
 
 // shortName names a point in short: "three at 30 days".

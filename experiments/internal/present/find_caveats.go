@@ -15,19 +15,21 @@ import (
 // highest value that meets the goals, and Next the lowest that misses them or cannot be run. LeftOut names
 // the faults that the search excluded, and Skipped the expectations that it did not check.
 
-// Qualify sets RankedCaveats and Assumed from the file and from the chosen design.
+// Qualify sets RankedCaveats and the Assumed failure rates from the file and from the chosen design: the
+// best one, or else the nearest miss.
 func (s *Search) Qualify(file *experiments.File) {
 	r := s.Result
 	chosen, _ := Chosen(r)
 	_, shown := shownGoals(r.Goals, r.Candidates)
 	ofFile := file.Caveats
 	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return !g.Yearly }) {
+		// Yearly estimates do not use the scenario's measurement window, so drop the caveats about it.
 		ofFile = WithoutWindow(file)
 	}
 	if chosen.File != nil && len(chosen.File.Variants) > 0 { // a stored search has none
 		s.Assumed = rates.Assumed(chosen.File.Variants[0])
 	}
-	s.RankedCaveats = ranked(ofFile, rates.Caveats(s.Assumed), aboutShown(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
+	s.RankedCaveats = ranked(ofFile, rates.Caveats(s.Assumed), aboutShownGoals(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
 }
 
 // Qualify sets RankedCaveats and Assumed from the file and from the variant with the highest
@@ -36,13 +38,13 @@ func (c *Capacity) Qualify(file *experiments.File) {
 	var ofValue caveat.List
 	if p := cmp.Or(c.Best, c.Next); p != nil {
 		_, shown := c.shownGoals()
-		ofValue = aboutShown(p.caveats(), c.restored().Goals, shown)
+		ofValue = aboutShownGoals(p.caveats(), c.restored().Goals, shown)
 	} else if len(c.Candidates) > 0 {
 		ofValue = c.Candidates[0].caveats()
 	}
 	ofSearch := c.remarks
 	if ofSearch == nil {
-		ofSearch = storedCaveats(c.Remarks, nil)
+		ofSearch = storedCaveats(c.Remarks, nil) // a stored result has only their text
 	}
 	if c.Variants != nil {
 		ofSearch = ofSearch.Without(caveat.OtherArchitecture).With(c.unmodelledVariants()...)
@@ -67,8 +69,8 @@ func (c *Capacity) unmodelledVariants() caveat.List {
 	return caveat.Across(names, lists)
 }
 
-// guessed returns the caveat for a capacity that depends on guessed settings. Those of the
-// bottleneck come first.
+// guessed returns the caveat for a capacity that depends on settings which the scenario marks as
+// guesses. Those of the bottleneck come first.
 func (l *limit) guessed() caveat.List {
 	var ofBottleneck, others []string
 	for _, path := range l.Guesses {
@@ -81,9 +83,10 @@ func (l *limit) guessed() caveat.List {
 	return caveat.Of(caveat.GuessedCapacity, append(ofBottleneck, others...))
 }
 
-// aboutShown drops the caveats about hidden goals (see shownGoals), which would repeat those about
-// yield.
-func aboutShown(all caveat.List, goals []find.Goal, shown []int) caveat.List {
+// aboutShownGoals drops the caveats about goals whose index is not in shown. The output hides a goal
+// on fulfilled (requests whose asynchronous work completes too) if it has the same results as the goal on
+// yield, so its caveats would only repeat those about yield.
+func aboutShownGoals(all caveat.List, goals []find.Goal, shown []int) caveat.List {
 	for i, g := range goals {
 		if !slices.Contains(shown, i) {
 			all = slices.DeleteFunc(slices.Clone(all), func(c caveat.Caveat) bool { return isAbout(c, g.Expression.Text) })

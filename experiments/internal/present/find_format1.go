@@ -15,8 +15,9 @@ import (
 	"nines/sim"
 )
 
-// This file reads the oldest format of find.json. Demands are the goals. Zone is the tolerance of --zone,
-// and Narrow says that the best design needed it. The unit Between is a mean time between events, and
+// This file reads the oldest format of find.json. Demands are the goals. Zone (--zone) is the margin by
+// which a design too close to call may miss a goal and still pass, and Narrow says that the best design
+// needed it. The unit Between is a mean time between events, and
 // Judgement the verdict of a consistency check. Span is a duration.
 
 // fromFormat1 fills in the fields that format 1 of find.json lacks. It recovers them from the
@@ -24,7 +25,7 @@ import (
 // may be missing: estimates and verdicts do not depend on them. The phrases matched here are those
 // of that release, and must not follow today's wording.
 func (d *Searched) fromFormat1(folder Folder, registry *experiments.Registry) error {
-	for _, c := range []*storedAnswer{&d.storedAnswer, d.Nine} {
+	for _, c := range []*storedAnswer{&d.storedAnswer, d.Nine} { // d.Nine is for a goal with one more nine
 		if c == nil {
 			continue
 		}
@@ -38,6 +39,8 @@ func (d *Searched) fromFormat1(folder Folder, registry *experiments.Registry) er
 	}
 	for _, c := range d.Candidates {
 		for i, e := range c.Goals[:min(len(c.Goals), len(d.Demands))] {
+			// Only the name of the statistical method tells whether an estimate is yearly, or is Computed: not refined
+			// by more runs.
 			d.Demands[i].Yearly = strings.HasPrefix(e.Method, "stratified jackknife")
 			c.Details = append(c.Details, detail{Computed: strings.HasPrefix(e.Method, "exact Markov chain") || strings.Contains(e.Method, "largest weight")})
 		}
@@ -80,7 +83,7 @@ func parseGoal(text string, registry *experiments.Registry) (storedGoal, error) 
 		percentFits := known.Percent() || !unit.Percent()
 		boundFits := x.Relation != "" && timeFits && percentFits
 		if m.Name == parts[1] && boundFits {
-			unit, x.Counts = known, m.Counts
+			unit, x.Counts = known, m.Counts // Counts names the unit of a plain number, such as "MB/s"
 			break
 		}
 	}
@@ -105,7 +108,8 @@ func readBound(text string) (value float64, unit experiments.Unit, ok bool) {
 }
 
 // readComments reads the two comments at the top of the saved scenario. The first is the headline,
-// which gives the order of the paths. The second is the command line, which gives the cost formula.
+// which gives the order of the varied settings (Paths). The second is the command line, which gives the
+// cost formula.
 func (d *Searched) readComments(folder Folder) {
 	name := bestFile
 	if d.Best == nil {
@@ -156,10 +160,11 @@ func (d *Searched) readFrontier(folder Folder) {
 			continue
 		}
 		e := c.Goals[0].Interval
-		if hasNines(g) {
+		if isDrawnInNines(g) {
 			c.Details[0].Failing, e = b, e.Complement()
 		}
 		if b.Value == 0 {
+			// The figure's bound exceeds the confidence interval by the allowance for unobserved failures.
 			c.Details[0].Unseen = max(0, b.High-stats.Number(e.High))
 		}
 	}

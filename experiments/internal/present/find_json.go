@@ -16,8 +16,9 @@ import (
 
 // This file defines the JSON of nines find, which searches candidate designs. Best is the cheapest design
 // known to meet the goals, Open the cheapest undecided one, and Next the runner-up or the nearest miss.
-// Nine is the answer for a goal with one more nine. Zone is the tolerance of --zone, and Narrow says that
-// Best needed it. Rivals cost about as much as Best. Unseen is the allowance for unobserved failures.
+// Nine is the answer for a goal with one more nine. Zone (--zone) is the margin by which a design too close
+// to call may miss a goal and still pass, and Narrow says that Best needed it. Rivals cost about as much as
+// Best. Unseen is the allowance for unobserved failures.
 
 // Searched is what find --json prints.
 type Searched struct {
@@ -102,8 +103,8 @@ func (x storedGoal) goal() find.Goal {
 	}}
 }
 
-// hasNines reports whether g is a lower bound on a share, which figures draw on an axis of nines.
-func hasNines(g find.Goal) bool {
+// isDrawnInNines reports whether g is a lower bound on a share, which figures draw on an axis of nines.
+func isDrawnInNines(g find.Goal) bool {
 	minimumShare := g.Expression.Unit().Percent() && g.AtLeast()
 	finiteNines := g.Value > 0 && g.Value < 1
 	return minimumShare && finiteNines
@@ -119,11 +120,11 @@ type candidate struct {
 	Goals    []interval         `json:"goals,omitempty"`
 	Why      string             `json:"why,omitempty"`
 	Caveat   string             `json:"caveat,omitempty"`
-	Collapse string             `json:"collapse,omitempty"`
+	Collapse string             `json:"collapse,omitempty"` // a sentence on an overload collapse
 	Remarks  []string           `json:"remarks,omitempty"`
 	Details  []detail           `json:"details,omitempty"` // one for each of Goals
 
-	NamedCollapse string      `json:"namedCollapse,omitempty"`
+	NamedCollapse string      `json:"namedCollapse,omitempty"` // Collapse with the design's name
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // Caveat and Remarks as values
 }
 
@@ -131,10 +132,10 @@ type candidate struct {
 type detail struct {
 	Failing  *Bounded     `json:"failing,omitempty"` // 1 minus the share, which keeps its precision near 100%
 	Unseen   stats.Number `json:"unseen,omitempty"`
-	Risk     string       `json:"largestRisk,omitempty"`
+	Risk     string       `json:"largestRisk,omitempty"` // the fault that causes most downtime
 	Mode     *year.Mode   `json:"largestMode,omitempty"`
-	Computed bool         `json:"computed,omitempty"`
-	LongRun  find.Status  `json:"longRun,omitempty"`
+	Computed bool         `json:"computed,omitempty"` // more runs would not refine it
+	LongRun  find.Status  `json:"longRun,omitempty"`  // the verdict over a year or in steady state
 	Why      string       `json:"why,omitempty"`
 }
 
@@ -165,7 +166,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
 		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Mode: e.Mode, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
-		if hasNines(goals[i]) {
+		if isDrawnInNines(goals[i]) {
 			one.Details[i].Failing = boundedOf(e.Complement())
 		}
 		one.Bounded, one.Remarks = boundedOf(one.Goals[0].Interval), append(one.Remarks, e.Remarks...)
@@ -173,7 +174,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 	if c.Status != find.Invalid && !c.Unpriced() {
 		one.Cost = &c.Cost
 	}
-	if c.Price != nil {
+	if c.Price != nil { // the cost is measured in simulations
 		one.Measured = measuredCostOf(c.Price)
 	}
 	return one

@@ -19,8 +19,9 @@ import (
 
 // This file holds the result of nines find, and restores it from its JSON form, Searched. Best is the
 // cheapest design known to meet the goals, Open the cheapest undecided one, and Next the runner-up or the
-// nearest miss. Nine is the answer for a goal with one more nine. Narrow says that Best needed the
-// tolerance of --zone. Rivals cost about as much as Best. LongRun is the verdict over a year or in steady
+// nearest miss. Nine is the answer for a goal with one more nine. Zone (--zone) is the margin by which a
+// design too close to call may miss a goal and still pass, and Narrow says that Best needed that
+// margin. Rivals cost about as much as Best. LongRun is the verdict over a year or in steady
 // state. Collapse is a sentence on an overload collapse, and NamedCollapse the same with the name of the
 // design.
 
@@ -84,7 +85,7 @@ func (s *Search) Headline() string {
 
 // Tell prints what the find command prints.
 func (s *Search) Tell(p *Page) {
-	p.Heading(p.Wrap(firstParagraph(s.Headline(), s.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(s.Headline(), s.RankedCaveats), p.Style.Width))
 	p.candidatesAndNotes(s)
 }
 
@@ -115,7 +116,7 @@ func ReadFind(folder Folder, registry *experiments.Registry) (*Search, error) {
 	}
 	s := &Search{d.Stamp, r, d.Scenario, uint64(d.Seed), d.Formula, d.Zone, d.Interrupted, d.Assumed, d.RankedCaveats}
 	if s.RankedCaveats == nil {
-		s.Qualify(new(experiments.File))
+		s.Qualify(new(experiments.File)) // rebuilds them from the result
 	}
 	return s, nil
 }
@@ -163,7 +164,7 @@ func (c *candidate) fitsGoals(n int) bool {
 // answer restores a find.Answer, and checks that its status follows from its candidates.
 func (d *Searched) answer(c storedAnswer, r *find.Result) (find.Answer, error) {
 	a := find.Answer{Status: c.Status, Best: d.among(r, c.Best), Open: d.among(r, c.Open)}
-	for _, x := range c.Demands {
+	for _, x := range c.Demands { // the stored goals
 		if !slices.Contains(unitNames, x.Unit) {
 			return a, fmt.Errorf("there is no unit %q", x.Unit)
 		}
@@ -212,7 +213,7 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 	}
 	for i, more := range c.Details {
 		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Mode: more.Mode, Computed: more.Computed, LongRun: more.LongRun, Why: more.Why}
-		if f := more.Failing; f != nil {
+		if f := more.Failing; f != nil { // 1 minus the estimate
 			e.Value, e.Low, e.High = withComplementDigits(e.Value, f.Value), withComplementDigits(e.Low, f.High), withComplementDigits(e.High, f.Low)
 		}
 		if i == len(c.Details)-1 {

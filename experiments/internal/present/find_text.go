@@ -27,9 +27,9 @@ import (
 // not measured yet.
 //
 // In an estimate, LongRun is the verdict over a year or in steady state, Unseen is the allowance for
-// unobserved failures, and Computed means that more runs would not refine it. The Slack of a goal is its
-// tolerance (--zone). The unit Judgement is the verdict of a consistency check. stats.Nine prints nine
-// significant digits.
+// unobserved failures, and Computed means that more runs would not refine it. The Slack of a goal (--zone)
+// is the margin by which a design too close to call may miss it and still pass. The unit Judgement is the
+// verdict of a consistency check. stats.Nine prints nine significant digits.
 
 // candidatesAndNotes prints the table of candidates and the notes below it.
 func (p *Page) candidatesAndNotes(s *Search) {
@@ -37,7 +37,7 @@ func (p *Page) candidatesAndNotes(s *Search) {
 	p.Line("")
 	p.candidates(r)
 	p.Line("")
-	notes := []string{mostInstead(r), runnerUp(r), oneNineMore(r)}
+	notes := []string{capacitySearchHint(r), runnerUp(r), oneNineMore(r)}
 	if r.Open != nil && s.Interrupted {
 		notes = append(notes, "An interrupted search accepts no design, whatever its estimates are. Let the search finish to get a verdict.")
 	} else if r.Open != nil && !r.Open.Unpriced() {
@@ -60,7 +60,7 @@ func (p *Page) candidatesAndNotes(s *Search) {
 			notes = append(notes, e.Why)
 		}
 	}
-	notes = slices.Concat(notes, assumedNotes(s.Assumed), laterCaveats(s.RankedCaveats), noteOnHidden(r.Goals, places))
+	notes = slices.Concat(notes, assumedNotes(s.Assumed), caveatsBelowTable(s.RankedCaveats), hiddenGoalsNote(r.Goals, places))
 	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown)})
 	if s.Cost == "" {
 		notes = append(notes, "The cost is the number of machines.")
@@ -108,8 +108,8 @@ func shownGoals(goals []find.Goal, candidates []*find.Candidate) (shown []find.G
 	return shown, places
 }
 
-// noteOnHidden says why some goals are not shown.
-func noteOnHidden(goals []find.Goal, shown []int) []string {
+// hiddenGoalsNote says why some goals are not shown.
+func hiddenGoalsNote(goals []find.Goal, shown []int) []string {
 	if len(shown) == len(goals) {
 		return nil
 	}
@@ -124,7 +124,7 @@ func nameWithCost(c *find.Candidate) string {
 func findAnswer(r *find.Result) string {
 	shown, _ := shownGoals(r.Goals, r.Candidates)
 	goal := goalsText(shown)
-	if r.Narrow {
+	if r.Narrow { // Best passes only thanks to the Slack
 		goal += ", within the tolerance of --zone,"
 	}
 	switch {
@@ -285,7 +285,7 @@ func runnerUp(r *find.Result) string {
 
 // oneNineMore returns the note on the cost of a goal with a tenth of the error budget.
 func oneNineMore(r *find.Result) string {
-	a := r.Nine
+	a := r.Nine // the search's answer for that goal
 	if a == nil {
 		return ""
 	}
@@ -334,7 +334,7 @@ func whyOpen(a find.Answer) string {
 func zones(goals []find.Goal) string {
 	var ends []string
 	for _, g := range goals {
-		end, way := g.Value+g.Tolerance+g.Slack(), "up"
+		end, way := g.Value+g.Tolerance+g.Slack(), "up" // Tolerance is the t of a goal "= x ± t"
 		if g.AtLeast() {
 			end, way = g.Value-g.Slack(), "down"
 		}

@@ -29,7 +29,7 @@ func (h *Hunted) Qualify(file *experiments.File) {
 	var names []string
 	var ofVariants []caveat.List
 	for _, s := range file.Variants {
-		own := judge.Unmodelled(s)
+		own := judge.Unmodelled(s) // systems configured with an architecture that their model lacks
 		if h.Found == nil {
 			own = own.With(judge.Unreached(s)...)
 		}
@@ -52,5 +52,5 @@ type FoundWorld struct {
 	Operations int         `json:"operations"`
 	Seed       report.Seed `json:"seed"` // with which the file fails
 	File       string      `json:"file"`
-	Promised   bool        `json:"promised,omitempty"` // see hunt.Found
+	Promised   bool        `json:"promised,omitempty"` // Rule is a default, because the scenario states no invariant
 }

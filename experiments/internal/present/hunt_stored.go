@@ -37,7 +37,8 @@ type moment struct {
 }
 
 // ReadHunt reads the results folder of a hunt. It returns nil, nil if there is no hunt.json, or if
-// that file has no stamp, as when a user has saved the output of --json there.
+// that file has no stamp (format and program version), as when a user has saved the output of --json
+// there.
 func ReadHunt(folder Folder) (*Witness, error) {
 	stamp, err := parse[Stamp](folder, HuntFile)
 	unstamped := err == nil && stamp.Format == 0 && stamp.Tool == ""
@@ -46,7 +47,7 @@ func ReadHunt(folder Folder) (*Witness, error) {
 	}
 	w, err := parse[Witness](folder, HuntFile, "found", "text")
 	if err == nil && w.RankedCaveats == nil {
-		w.Qualify(new(experiments.File))
+		w.Qualify(new(experiments.File)) // rebuilds them from the result
 	}
 	return w, err
 }
@@ -82,6 +83,7 @@ func (w *Witness) Record(recorded *trace.Trace, seen *experiments.Observation) {
 	for _, s := range recorded.Story(broken...) {
 		w.Story = append(w.Story, moment{int64(s.At), s.Text})
 	}
+	// Chain draws a space-time diagram of the events that led to the violation.
 	w.Diagram = new(recorded.Chain(w.violation(seen, broken)))
 	w.Diagram.Title = "This run " + w.outcome()
 	w.Diagram.Provenance = plots.Provenance{Seed: uint64(w.Found.Seed), Scenario: FoundFile}

@@ -43,6 +43,7 @@ func (p *Page) Found(w *Witness, path string) {
 		heading = "This scenario was run again, and " + w.outcome() + ":"
 	}
 	p.Heading(p.Wrap(heading, p.Style.Width))
+	// Omit the product definitions that are appended to a saved scenario.
 	shown, _, cut := strings.Cut(w.Text, "\nproducts:")
 	if cut {
 		shown += "\n"
@@ -51,7 +52,7 @@ func (p *Page) Found(w *Witness, path string) {
 	if strings.Contains(w.Text, " write: ") {
 		p.Line("In a script, the number after write or read is the key.")
 	}
-	if r.Promised {
+	if r.Promised { // the scenario states no invariant, so the hunt chose this one
 		p.Paragraphs("nines checks this invariant by default. To check others instead, list them under `expect`: consistency checks such as linearizable(db), or counts that must be 0.")
 	}
 	for _, text := range w.RankedCaveats.Strings() {
@@ -75,15 +76,15 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		p.Paragraphs(coveredHeadline(c))
 		return
 	}
-	if c.Worlds == 0 && c.NotJudged != "" {
-		p.Paragraphs(firstParagraph(coveredHeadline(c), caveats))
+	if c.Worlds == 0 && c.NotJudged != "" { // a variant was skipped, because its model does not represent it
+		p.Paragraphs(withLeadingCaveats(coveredHeadline(c), caveats))
 		return
 	}
 	if c.Worlds == 0 {
 		p.Paragraphs("No fault schedule ran to completion. Give the hunt a larger --budget, or make the scenario shorter.")
 		return
 	}
-	p.Heading(p.Wrap(firstParagraph(coveredHeadline(c), caveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(coveredHeadline(c), caveats), p.Style.Width))
 	least := c.Worlds
 	for _, r := range c.Rules {
 		least = min(least, cmp.Or(r.Judged, least))
@@ -109,7 +110,7 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		p.Line("")
 		p.Table(nil, rules)
 	}
-	if later := laterCaveats(caveats); later != nil {
+	if later := caveatsBelowTable(caveats); later != nil {
 		p.Line("")
 		p.notes(later)
 	}

@@ -23,7 +23,7 @@ const nameWidth = 22
 type Imported struct {
 	Tool    string `json:"tool"`
 	Output  string `json:"output,omitempty"`  // the file that has the scenario
-	Status  string `json:"status"`            // of the fit as a whole
+	Status  string `json:"status"`            // whether a fault-free simulation matches (fits) the traces overall
 	Refused string `json:"refused,omitempty"` // why the scenario could not be run
 	// QuestionsFile is the file for --with beside Output. If it was there before, it is kept as it is.
 	QuestionsFile string `json:"questionsFile,omitempty"`
@@ -94,7 +94,7 @@ func (m *Imported) Tell(p *Page) {
 	const shown = 12 // later entry points are listed only if they do not fit
 	say := func(sentences string) { p.Verbatim(p.Wrap(sentences, p.Style.Width)) }
 	p.Heading(p.Wrap(m.Headline(), p.Style.Width))
-	m.tellDoubts(p)
+	m.tellChoicesAndQuestions(p)
 	var rows []table.Row
 	last, more := "", 0
 	for i, f := range m.Fit {
@@ -201,6 +201,8 @@ func (m *Imported) guessed() (all []string) {
 	owners := map[string][]string{}
 	for _, g := range m.Guesses {
 		steps := strings.Split(g.Path, ".")
+		// Paths look like systems.web.threads. For the nested sections of a system, and for retries, the last step
+		// names the setting.
 		key := steps[0]
 		if len(steps) > 2 {
 			key = steps[2]

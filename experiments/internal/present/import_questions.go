@@ -42,7 +42,8 @@ func (m *Imported) QuestionsText(command, corrections string) string {
 	return b.String()
 }
 
-// blocking returns the questions about possibly missing calls.
+// blocking returns the questions about calls between services that the import may have missed.
+// No design can pass until they are answered.
 func (m *Imported) blocking() []importer.Question {
 	return slices.DeleteFunc(slices.Clone(m.Questions), func(q importer.Question) bool { return !q.Blocks })
 }
@@ -77,7 +78,7 @@ func (m *Imported) DoubtLines() (lines []string) {
 	return lines
 }
 
-func (m *Imported) tellDoubts(p *Page) {
+func (m *Imported) tellChoicesAndQuestions(p *Page) {
 	for _, list := range m.Doubts() {
 		p.Line("")
 		for i, doubt := range list {

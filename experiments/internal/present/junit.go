@@ -46,7 +46,7 @@ func (w *Weaknesses) Expectations() *report.Document {
 	d := &report.Document{Scenario: w.Scenario, Seed: w.Seed, RankedCaveats: w.RankedCaveats}
 	for _, r := range w.All() {
 		text, status := "no single point of failure", r.Status
-		if w.Strict {
+		if w.Strict { // --strict: the failure of a whole region counts too
 			text, status = text+", regions included", r.StrictStatus()
 		}
 		cases := []report.Expectation{{Text: text, Status: caseStatus(status == spof.None, status == spof.Found), Found: spofParagraph(r)}}
@@ -72,6 +72,7 @@ func addSuite(d *report.Document, name string, cases ...report.Expectation) {
 func (y OneYear) testCases() (cases []report.Expectation) {
 	if y.Goal > 0 {
 		found := append([]string{y.availabilitySentence() + "."}, topCauseSentences([]OneYear{y})...)
+		// Why says what would decide the goal, or else what could not be simulated.
 		cases = append(cases, report.Expectation{
 			Text: fmt.Sprintf("the goal of %.10g%%", 100*y.Goal), Status: caseStatus(y.Met, y.Missed),
 			Found: strings.Join(found, " "), Why: cmp.Or(y.Advice, y.Judged().Unknown.What),
@@ -80,6 +81,7 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 	for _, r := range y.Rules {
 		cases = append(cases, report.Expectation{Text: r.Text, Status: caseStatus(r.Met, r.Missed), Found: ruleEvidence(r), Why: r.Why})
 	}
+	// An imported scenario that may lack calls between services must not pass.
 	if cases == nil && y.missingCallsSentence() != "" {
 		cases = append(cases, report.Expectation{Text: "no call is missing", Status: run.Undecided.String(), Found: y.availabilitySentence() + ".", Why: y.missingCallsSentence()})
 	}
@@ -99,7 +101,7 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 func ruleEvidence(r year.Rule) string {
 	switch {
 	case r.Share != nil:
-		return formatAvailability(*r.Share, limitOrNone(r.Limit)...)
+		return formatAvailability(*r.Share, roundingLimits(r.Limit)...)
 	case r.Mean != nil:
 		return verdictWord(r.Met, r.Missed) + " by the yearly mean"
 	}

@@ -36,7 +36,7 @@ type Capacity struct {
 	Stamp
 	Scenario    string      `json:"scenario"`
 	Seed        report.Seed `json:"seed"`
-	Zone        float64     `json:"zone"`
+	Zone        float64     `json:"zone"` // the tolerance for values too close to a goal to decide
 	limit                   // of the variant with the highest capacity
 	Variants    []limit     `json:"variants,omitempty"` // if there are several
 	Interrupted bool        `json:"interrupted,omitempty"`
@@ -86,12 +86,12 @@ type probe struct {
 
 // Utilisations that decide how a resource is described. Both are heuristics.
 const (
-	busyLeast = 0.05 // below this, it is not mentioned
-	busyHigh  = 0.5  // from this on, it is called a bottleneck
+	notableUtilisation    = 0.05 // below this, it is not mentioned
+	bottleneckUtilisation = 0.5  // from this on, it is called a bottleneck
 )
 
 // Take stores the limits of all variants, and returns the highest. If c is Interrupted, it first
-// withdraws their verdicts.
+// marks them, and every value that met the goals, as undecided.
 func (c *Capacity) Take(all []*find.Limit) *find.Limit {
 	height := func(l *find.Limit) float64 { return cmp.Or(l.Best, new(find.Probe)).Value }
 	highest := slices.MaxFunc(all, func(a, b *find.Limit) int { return cmp.Compare(height(a), height(b)) })
@@ -127,7 +127,7 @@ func limitOf(l *find.Limit) limit {
 	}
 	b := out.Best
 	hasResources := b != nil && len(b.Busy) > 0
-	if hasResources && b.Busy[0].Utilisation >= busyLeast {
+	if hasResources && b.Busy[0].Utilisation >= notableUtilisation {
 		out.Bottleneck = &b.Busy[0]
 	}
 	return out
@@ -155,7 +155,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 	}
 	c.upgradeOldFormat()
 	if c.RankedCaveats == nil {
-		c.Qualify(new(experiments.File))
+		c.Qualify(new(experiments.File)) // rebuilds them from the result
 	}
 	return c, nil
 }
@@ -175,6 +175,8 @@ func (l *limit) restored() *find.Limit {
 	return out
 }
 
+// shownGoals returns the goals to display, and their indexes. It omits a goal on completed asynchronous
+// work (fulfilled) that has the same results as the goal on yield.
 func (l *limit) shownGoals() ([]find.Goal, []int) {
 	restored, tried := l.restored(), []*find.Candidate(nil)
 	for _, p := range restored.Probes {
@@ -190,7 +192,7 @@ func (c *Capacity) Headline() string {
 	text := c.answer()
 	for _, p := range []*probe{c.Best, c.Next} {
 		if p != nil && p.Collapse != "" {
-			text += " " + p.NamedCollapse
+			text += " " + p.NamedCollapse // a sentence on the overload collapse at this value
 			if p == c.Next && c.Best != nil {
 				text += " In longer runs, this may happen at " + c.valueLabel(c.Best) + " too."
 			}
@@ -257,7 +259,7 @@ func busy(r find.Resource) string {
 
 // quotedResource is resourceName for use in a sentence, where the name of a system is quoted.
 func quotedResource(r find.Resource) string {
-	if r.Tenant != "" {
+	if r.Tenant != "" { // the busiest of the systems that share a host
 		return fmt.Sprintf("shared cores of %q on %q", r.Tenant, r.System)
 	}
 	r.System = judge.QuotedSystem(r.System)
@@ -272,7 +274,7 @@ func (l *limit) bottleneck() string {
 		return ""
 	case b == nil:
 		return "No core, thread or disk is busy at " + l.valueLabel(l.Best) + "."
-	case b.Utilisation < busyHigh:
+	case b.Utilisation < bottleneckUtilisation:
 		return fmt.Sprintf("No resource is near saturation at that value; busiest: the %s, %.0f%% utilised.", quotedResource(*b), 100*b.Utilisation)
 	default:
 		return fmt.Sprintf("Bottleneck: the %s, busy %.0f%% of the time.", quotedResource(*b), 100*b.Utilisation)
@@ -281,7 +283,7 @@ func (l *limit) bottleneck() string {
 
 // Tell prints what find --most prints.
 func (c *Capacity) Tell(p *Page) {
-	p.Heading(p.Wrap(firstParagraph(c.Headline(), c.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(c.Headline(), c.RankedCaveats), p.Style.Width))
 	var variants []table.Row
 	for _, l := range c.Variants {
 		row := table.Row{l.Variant, "none", "none", l.bottleneck()}
@@ -304,7 +306,7 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	p.probes(&c.limit)
 	p.Line("")
-	notes := slices.Concat(c.notes(c.hasUnmeasuredBottleneck()), assumedNotes(c.Assumed), laterCaveats(c.RankedCaveats))
+	notes := slices.Concat(c.notes(c.hasUnmeasuredBottleneck()), assumedNotes(c.Assumed), caveatsBelowTable(c.RankedCaveats))
 	hadShorterRuns := func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }
 	if c.Best != nil && slices.ContainsFunc(c.Candidates, hadShorterRuns) {
 		notes = append(notes, "Some other values were measured in shorter runs, so their results may be optimistic.")
@@ -360,18 +362,18 @@ func (l *limit) hasUnmeasuredBottleneck() bool {
 	return overloadIsNear && nothingSaturated
 }
 
-// notes returns the sentences below the table. withUncounted adds the one about unmeasured
+// notes returns the sentences below the table. withUnmeasuredNote adds the one about unmeasured
 // resources.
-func (l *limit) notes(withUncounted bool) (notes []string) {
+func (l *limit) notes(withUnmeasuredNote bool) (notes []string) {
 	_, shown := l.shownGoals()
 	if l.Why != "" {
 		notes = append(notes, l.Why)
 	}
 	if b := l.Best; b != nil {
-		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= busyLeast {
+		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= notableUtilisation {
 			notes = append(notes, fmt.Sprintf("Next busiest: %s, %.0f%%.", quotedResource(b.Busy[1]), 100*b.Busy[1].Utilisation))
 		}
-		if withUncounted {
+		if withUnmeasuredNote {
 			notes = append(notes, unmeasuredResourceNote)
 		}
 		onYield := func(x storedGoal) bool { return strings.Contains(x.Measure, "yield(") }
@@ -391,7 +393,7 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 	case l.Status == find.Missed:
 		notes = append(notes, "The search assumes that a higher value never performs better than a lower one.")
 	}
-	return append(notes, noteOnHidden(l.restored().Goals, shown)...)
+	return append(notes, hiddenGoalsNote(l.restored().Goals, shown)...)
 }
 
 // percentBeside formats a share in percent, with enough decimals to keep it on its side of limit.
@@ -408,13 +410,14 @@ func (c *Capacity) Figure() figures.Drawn {
 	return figures.Drawn{Name: "capacity", Figure: f}
 }
 
-// mostInstead returns a hint to use --most if the search varies the amount of load, and otherwise
+// capacitySearchHint returns a hint to use --most if the search varies the amount of load, and otherwise
 // "".
-func mostInstead(r *find.Result) string {
+func capacitySearchHint(r *find.Result) string {
 	if r.Candidates[0].Price != nil { // a measured cost may grow with the load
 		return ""
 	}
 	for _, s := range r.Candidates[0].Settings {
+		// An open-loop request rate, or a number of closed-loop clients.
 		isAmount := strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")
 		if strings.HasPrefix(s.Path, "load.") && isAmount {
 			return "This search minimises cost; it does not maximise load. To find the highest load, use --most " + s.Path + " instead of --vary."

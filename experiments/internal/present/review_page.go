@@ -24,8 +24,8 @@ func (r *Review) Markdown(src Source) []byte {
 	d := r.document(src)
 	for _, one := range r.All() {
 		v, s := one.view(src.Language), src.variant(one.Variant)
-		_, later := v.caveats.Split()
-		points := layout.Paragraph(v.singlePoints(v.stoppingSites(s)))
+		_, later := v.caveats.Split() // those that the verdict section does not show
+		points := layout.Paragraph(v.singlePoints(v.singlePointSites(s)))
 		d.Sections = append(d.Sections, v.verdictSection(s), v.adviceSection(),
 			layout.Section{Title: v.say("Failure modes"), Blocks: []layout.Block{points, v.modesTable(usualModeRows)}},
 			layout.Section{Title: v.say("Capacity"), Blocks: []layout.Block{layout.Paragraph(v.capacity())}},

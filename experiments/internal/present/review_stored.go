@@ -69,7 +69,7 @@ func (r *Review) Qualify(file *experiments.File) {
 	years.Qualify(file)
 	r.RankedCaveats = years.RankedCaveats
 	for i, c := range r.RankedCaveats {
-		if c.Code == caveat.RulesNotJudged { // it names the command
+		if c.Code == caveat.RulesNotJudged { // this caveat on unchecked expectations names the command
 			r.RankedCaveats[i].Values = []string{"review"}
 		}
 	}
@@ -91,7 +91,7 @@ func (r *Review) Figure() figures.Drawn { return r.years().Figure() }
 func (r *Review) Expectations() *report.Document {
 	d := r.years().Expectations()
 	for _, one := range r.All() {
-		if one.Unfinished && !one.Interrupted {
+		if one.Unfinished && !one.Interrupted { // an interrupted yearly estimate already has that case
 			x := completionCase(true)
 			x.Variant = one.Variant
 			d.Expectations = append(d.Expectations, x)
@@ -120,6 +120,8 @@ func ReadReview(folder Folder) (*Review, error) {
 
 // adviceFlaw returns why stored advice is inconsistent, or "" if it is valid.
 func adviceFlaw(a remedy.Advice) string {
+	// Improved is the yearly estimate with all remedies applied. Judged selects the numbers that the goal
+	// applies to.
 	claimsGoalMet := a.Improved != nil && a.Improved.Met
 	switch {
 	case a.Status == "":

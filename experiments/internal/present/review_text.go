@@ -97,7 +97,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 		differs = v.say("The real products may behave differently; see the report.")
 	}
 	if best.Met {
-		margin = v.assumedBreakEven()
+		margin = v.assumedBreakEven() // how far the assumed failure rates are from changing the verdict
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
@@ -124,7 +124,7 @@ func (v yearView) largestModes(most int) layout.Table {
 	for _, m := range v.year.Modes {
 		matters := m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value
 		if len(t.Rows) < most && matters {
-			name := v.Part("mode", m.RiskName)
+			name := v.Part("mode", m.RiskName) // the fault's name, translated
 			if v.target(m) != "" {
 				name = v.say("{1}: {2}", name, v.target(m))
 			}

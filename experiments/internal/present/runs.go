@@ -61,7 +61,7 @@ func (p *Page) Stories(s *results.Stored, chosen []int, record Recorder) (untold
 func (p *Page) Stored(s *results.Stored, verbose bool) error {
 	r, file, style := s.Result(), *s.Plan.File, p.Style
 	// Marking the file unrepeatable keeps the report from running anything, but also from looking
-	// for unreached and bypassed systems. So collect those caveats first.
+	// for systems that no workload reaches, in all variants or in some. So collect those caveats first.
 	file.Caveats = file.Caveats.With(report.Caveats(r).Only(caveat.Unreached, caveat.Bypassed)...)
 	file.Unrepeatable = ErrOtherRun
 	r.File = &file
@@ -102,7 +102,7 @@ func attribute(s *results.Stored, i int, seen *experiments.Observation) (told []
 		if err != nil {
 			return nil, err
 		}
-		if a.Lost+a.Harmed > 0 {
+		if a.Lost+a.Harmed > 0 { // requests that failed with the fault, or only without it
 			told = append(told, trace.Sentence{At: seen.End, Text: a.String()})
 		}
 	}

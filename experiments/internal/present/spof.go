@@ -127,6 +127,7 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 		names, lists = append(names, r.Variant), append(lists, spofCaveats(r))
 	}
 	all := caveat.Across(names, lists).Given(unanimous(w.All(), spofVerdict))
+	// spof does not use the scenario's measurement window, so drop the caveats about it.
 	w.RankedCaveats = ranked(WithoutWindow(file), all)
 }
 
@@ -161,7 +162,7 @@ func spofParagraph(r *spof.Result) string { return strings.Join(spofSentences(r)
 
 // spofSentences returns the verdict on a variant, and then what qualifies it.
 func spofSentences(r *spof.Result) []string {
-	all := slices.Concat(findings(r), []string{collapseWarning(r), flappingWarning(r)}, regionDoubts(r))
+	all := slices.Concat(findings(r), []string{collapseWarning(r), flappingWarning(r)}, regionFailureWarnings(r))
 	if r.SurvivesAll() {
 		all = append(all, unevaluatedSitesNote(r))
 		if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 {
@@ -187,7 +188,7 @@ func findings(r *spof.Result) []string {
 		if first.Behind != "" {
 			all = append(all, "The requests get a response, but their asynchronous work does not complete in "+strconv.Quote(first.Behind)+".")
 		}
-		return slices.Concat(all, []string{defaultBalancers(r), fatal}, concentratedPodFindings(r))
+		return slices.Concat(all, []string{defaultBalancerNote(r), fatal}, concentratedPodFindings(r))
 	case r.Status == spof.Unknown:
 		pods := concentratedPodFindings(r)
 		if r.Withheld {
@@ -212,7 +213,7 @@ func lesserHarm(r *spof.Result) string {
 		}
 		text := fmt.Sprintf("%s if %s fails, %s.", conjunction, lossName(partly[0]), lastingErrors(partly[0]))
 		if len(partly) > 1 {
-			text += " Some requests also keep failing if " + anyLoss(partly[1:], namesInAside) + " fails."
+			text += " Some requests also keep failing if " + lossNamesWithOr(partly[1:], namesInAside) + " fails."
 		}
 		return text
 	}
@@ -231,7 +232,7 @@ func longOutageWarning(r *spof.Result) string {
 	var loads []string
 	for _, l := range r.Losses {
 		isTold := l.AllPodsOf != nil && l.Outcome == spof.Recovers && (l.Gathered != nil || r.SurvivesAll())
-		down := l.Outages()
+		down := l.Outages() // the workloads that have such an outage
 		needsWarning := l.Single() && down != nil && !isTold
 		if needsWarning {
 			losses = append(losses, l)
@@ -243,11 +244,11 @@ func longOutageWarning(r *spof.Result) string {
 	if losses == nil {
 		return ""
 	}
-	whose := ofLoad(loads[0])
+	whose := ofWorkload(loads[0])
 	if len(loads) > 1 {
 		whose = " of a workload"
 	}
-	return "But nearly all requests" + whose + " fail for a minute or more if " + anyLoss(losses, namesInSentence) + " fails."
+	return "But nearly all requests" + whose + " fail for a minute or more if " + lossNamesWithOr(losses, namesInSentence) + " fails."
 }
 
 // worstWorkload returns the name of the worst-affected workload, or "" if all are affected equally.
@@ -299,12 +300,12 @@ func outcomeText(l *spof.Loss) (text string) {
 		text = "recovers within " + roundedDuration(l.Recovered)
 	case spof.Undecided:
 		text = "undecided after " + roundedDuration(l.Watched)
-	case spof.Unjudged:
+	case spof.Unjudged: // all clients are at the failed site or region
 		text = "not evaluated"
 	default:
 		text = "no additional failed requests"
 	}
-	if l.Showing < l.Runs && l.Outcome != spof.Recovers {
+	if l.Showing < l.Runs && l.Outcome != spof.Recovers { // only some runs had this outcome
 		text += fmt.Sprintf(", in %d of %d runs", l.Showing, l.Runs)
 	}
 	text += collapseClause(l)
@@ -312,15 +313,15 @@ func outcomeText(l *spof.Loss) (text string) {
 		text += "; asynchronous work incomplete in " + strconv.Quote(l.Behind)
 	}
 	if l.Degraded > 0 && l.Outcome != spof.Stops {
-		text += "; " + percent(l.Degraded) + "%" + ofLoad(l.DegradedLoad) + " degraded"
+		text += "; " + percent(l.Degraded) + "%" + ofWorkload(l.DegradedLoad) + " degraded"
 	}
 	if l.LostWrites > 0 {
 		text += "; loses " + words.Count(int(l.LostWrites), "acknowledged write")
 	}
-	if l.Equals != nil && l.Outcome == spof.Stops {
+	if l.Equals != nil && l.Outcome == spof.Stops { // equivalent machines, which were not simulated
 		text += "; likewise for " + listUpTo(l.Equals, namesInAside)
 	}
-	if l.Along != nil {
+	if l.Along != nil { // workloads whose clients are at the failed site
 		text += "; excludes " + words.Some(words.Quoted(l.Along), namesInAside) + " (located there)"
 	}
 	return text
@@ -344,7 +345,7 @@ func summary(r *spof.Result) string {
 	case r.Status == spof.Found:
 		return lossLabels(r.Singles(spof.Stops))
 	case fatal != nil:
-		return string(r.Status) + ", but a lasting outage if " + anyLoss(fatal, namesInSentence) + " fails"
+		return string(r.Status) + ", but a lasting outage if " + lossNamesWithOr(fatal, namesInSentence) + " fails"
 	case r.Status == spof.Unknown:
 		return "undecided: " + r.Why
 	case partly != nil:
@@ -353,16 +354,16 @@ func summary(r *spof.Result) string {
 		l := r.PodLosses()[0]
 		return "none, but every pod of " + listUpTo(words.Quoted(l.AllPodsOf), namesInAside) + " is lost if " + targetName(l) + " fails"
 	case len(r.Fragile()) > 0:
-		return "none, but a risk of overload collapse if " + anyLoss(r.Fragile(), namesInSentence) + " fails"
+		return "none, but a risk of overload collapse if " + lossNamesWithOr(r.Fragile(), namesInSentence) + " fails"
 	case len(r.Flapping()) > 0:
-		return "none, but a health check or circuit breaker may flap if " + anyLoss(r.Flapping(), namesInSentence) + " fails"
+		return "none, but a health check or circuit breaker may flap if " + lossNamesWithOr(r.Flapping(), namesInSentence) + " fails"
 	}
 	return "none"
 }
 
 // Tell prints what the spof command prints.
 func (w *Weaknesses) Tell(p *Page) {
-	p.Heading(p.Wrap(firstParagraph(w.Headline(), w.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(w.Headline(), w.RankedCaveats), p.Style.Width))
 	var variants, rows []table.Row
 	for _, r := range w.Variants {
 		variants = append(variants, table.Row{r.Variant, summary(r)})
@@ -373,7 +374,7 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 	shown := spof.Shown(w.Losses)
 	for _, l := range shown {
-		rows = append(rows, table.Row{lossLabel(l), harm(l) + ofLoad(worstWorkload(l)), outcomeText(l)})
+		rows = append(rows, table.Row{lossLabel(l), harm(l) + ofWorkload(worstWorkload(l)), outcomeText(l)})
 	}
 	if rows != nil {
 		p.Line("")
@@ -383,7 +384,7 @@ func (w *Weaknesses) Tell(p *Page) {
 		p.Line("and %d more in %s", more, PageFile)
 	}
 	p.Line("")
-	notes := slices.Concat(spofNotes(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats), w.definitions(shown))
+	notes := slices.Concat(spofNotes(w.Result), reviewCommandHint(w.Result), caveatsBelowTable(w.RankedCaveats), w.definitions(shown))
 	p.Verbatim(p.Wrap(strings.Join(append(notes, "Brackets are 95% confidence intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
 		p.Line("\nrerun   %s", shown[0].Command)
@@ -409,7 +410,7 @@ func spofNotes(r *spof.Result) (notes []string) {
 	}
 	const healthyYield = 0.999 // a baseline with three nines needs no comment
 	if worst.Yield < healthyYield && r.Horizon > 0 {
-		notes = append(notes, "Even with no failure, only "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" succeed.")
+		notes = append(notes, "Even with no failure, only "+percent(worst.Yield)+"% of the requests"+ofWorkload(worst.Load)+" succeed.")
 	}
 	return notes
 }

@@ -13,9 +13,9 @@ import (
 // outcome. Unchecked names the affected systems that have no health check. StrictStatus also counts region
 // failures.
 
-// defaultBalancers explains single points of failure that are implicit load balancers, which users will
+// defaultBalancerNote explains single points of failure that are implicit load balancers, which users will
 // not find in their scenario. It returns "" if there are none.
-func defaultBalancers(r *spof.Result) string {
+func defaultBalancerNote(r *spof.Result) string {
 	blamed := slices.DeleteFunc(r.Singles(spof.Stops), func(l *spof.Loss) bool { return !l.DefaultBalancer })
 	switch len(blamed) {
 	case 0:
@@ -49,18 +49,18 @@ func causeNotes(r *spof.Result) (notes []string) {
 		}
 	}
 	if explained != nil {
-		notes = append(notes, "Some requests keep failing if "+anyLoss(explained, namesInSentence)+" fails: there is no health check for "+listUpTo(words.Quoted(systems), namesInSentence)+
+		notes = append(notes, "Some requests keep failing if "+lossNamesWithOr(explained, namesInSentence)+" fails: there is no health check for "+listUpTo(words.Quoted(systems), namesInSentence)+
 			", so a crashed machine still receives requests. To add a health check, set `check: 5s`.")
 	}
 	if unexplained != nil {
-		notes = append(notes, "Some requests keep failing if "+anyLoss(unexplained, namesInSentence)+
+		notes = append(notes, "Some requests keep failing if "+lossNamesWithOr(unexplained, namesInSentence)+
 			" fails: the cause may be a load balancer without health checks, too little remaining capacity, or an unreplicated dependency that only some requests need.")
 	}
 	return notes
 }
 
-// reviewNotes points to the command that tries remedies, if a loss needs one.
-func reviewNotes(r *spof.Result) []string {
+// reviewCommandHint points to the command that tries remedies, if a loss needs one.
+func reviewCommandHint(r *spof.Result) []string {
 	if r.StrictStatus() != spof.Found && r.Singles(spof.Degrades) == nil {
 		return nil
 	}

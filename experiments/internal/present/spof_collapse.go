@@ -18,23 +18,24 @@ func collapseWarning(r *spof.Result) string {
 	case r.Collapse != nil:
 		text := "Even with no failure, the system risks overload collapse: it did not recover from a stress test that briefly paused " + strconv.Quote(r.Collapse.Stalled) + "."
 		if len(fragile) > 0 {
-			text += " The same risk exists if " + anyLoss(fragile, namesInSentence) + " fails."
+			text += " The same risk exists if " + lossNamesWithOr(fragile, namesInSentence) + " fails."
 		}
 		return text
 	case len(fragile) > 0:
 		text := "If " + lossName(fragile[0]) + " fails, the system risks overload collapse: it did not recover from a stress test that briefly paused " + strconv.Quote(fragile[0].Collapse.Stalled) + "."
 		if len(fragile) > 1 {
-			text += " The same risk exists if " + anyLoss(fragile[1:], namesInSentence) + " fails."
+			text += " The same risk exists if " + lossNamesWithOr(fragile[1:], namesInSentence) + " fails."
 		}
 		return text
 	}
 	return ""
 }
 
-// flappingWarning names the losses after which chance may cause further outages. It is empty if there are none.
+// flappingWarning names the losses after which a health check or circuit breaker may flap. It is empty if
+// there are none.
 func flappingWarning(r *spof.Result) string {
 	if losses := r.Flapping(); len(losses) > 0 {
-		return "If " + anyLoss(losses, namesInSentence) + " fails, a health check or circuit breaker may flap and cause further outages."
+		return "If " + lossNamesWithOr(losses, namesInSentence) + " fails, a health check or circuit breaker may flap and cause further outages."
 	}
 	return ""
 }
@@ -62,7 +63,7 @@ func collapseNotes(r *spof.Result) (notes []string) {
 		notes = append(notes, "An overload collapse (metastable failure) sustains itself after its trigger has ended: try fewer retries, shorter queues or more machines.")
 	}
 	if untried := slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return !l.Unprovoked }); len(untried) > 0 {
-		notes = append(notes, "The stress test did not fit the simulation limit, so overload collapse is not ruled out if "+anyLoss(untried, namesInSentence)+" fails.")
+		notes = append(notes, "The stress test did not fit the simulation limit, so overload collapse is not ruled out if "+lossNamesWithOr(untried, namesInSentence)+" fails.")
 	}
 	return notes
 }

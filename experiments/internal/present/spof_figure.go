@@ -44,14 +44,14 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	}
 	for _, l := range shown {
 		h := plots.Estimate{Value: 100 * float64(l.Cost().Value), Low: 100 * float64(l.Cost().Low), High: 100 * float64(l.Cost().High), N: int(l.Runs)}
-		if l.Outcome == spof.Unjudged {
+		if l.Outcome == spof.Unjudged { // all clients are at the failed site or region
 			addRow(l, "not judged", plots.Estimate{Value: math.NaN()})
 			continue
 		}
 		says := string(l.Outcome)
 		if l.Fragile() {
 			says = "can collapse"
-		} else if l.MayFlap {
+		} else if l.MayFlap { // a health check or circuit breaker may cause outages later
 			says = "may flap"
 		}
 		addRow(l, says, h)

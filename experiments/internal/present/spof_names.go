@@ -65,9 +65,9 @@ func lossLabels(losses []*spof.Loss) string {
 	return listUpTo(eachLoss(losses, lossLabel), namesInSummary)
 }
 
-// anyLoss lists up to limit failures, joined by "or". In a condition, "and" would suggest that they
+// lossNamesWithOr lists up to limit failures, joined by "or". In a condition, "and" would suggest that they
 // must happen together.
-func anyLoss(losses []*spof.Loss, limit int) string {
+func lossNamesWithOr(losses []*spof.Loss, limit int) string {
 	names := eachLoss(losses, lossName)
 	if others := len(names) - limit; others > 1 {
 		names = append(names[:limit], fmt.Sprintf("any of %d others", others))
@@ -93,9 +93,9 @@ func lastingErrors(l *spof.Loss) string {
 	return percent(l.Failing) + "% of requests" + from + " keep failing"
 }
 
-// ofLoad names the workload that a percentage refers to. Results omit the name if the scenario has
+// ofWorkload names the workload that a percentage refers to. Results omit the name if the scenario has
 // only one workload.
-func ofLoad(name string) string {
+func ofWorkload(name string) string {
 	if name == "" {
 		return ""
 	}

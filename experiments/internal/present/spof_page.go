@@ -24,6 +24,7 @@ func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation
 	d.Sections = append(d.Sections, w.comparisonSection())
 	for i, r := range w.All() {
 		alone := Weaknesses{Result: r, Strict: w.Strict, Interrupted: w.Interrupted}
+		// Rank the caveats of this variant alone. OnPage drops those about data files.
 		alone.Qualify(file)
 		alone.Warnings, alone.RankedCaveats = w.Warnings, alone.RankedCaveats.OnPage()
 		verdict := alone.verdictSection()
@@ -65,12 +66,12 @@ func (w *Weaknesses) verdictSection() (s layout.Section) {
 	if w.Interrupted {
 		sentences = slices.Insert(sentences, 1, interruptedNote)
 	}
-	verdict := layout.Verdict{Tone: w.tone(), Headline: sentences[0], Text: firstParagraph(strings.Join(sentences[1:], " "), w.RankedCaveats)}
+	verdict := layout.Verdict{Tone: w.tone(), Headline: sentences[0], Text: withLeadingCaveats(strings.Join(sentences[1:], " "), w.RankedCaveats)}
 	if w.Variant != "" {
 		verdict.Subject = "Variant " + w.Variant
 	}
 	s.Add(verdict, layout.Terms{{Label: "Warning", Text: strings.Join(w.Warnings, "\n")}})
-	s.Add(layout.List(slices.Concat(spofNotes(w.Result), reviewNotes(w.Result))))
+	s.Add(layout.List(slices.Concat(spofNotes(w.Result), reviewCommandHint(w.Result))))
 	return s
 }
 
@@ -112,7 +113,7 @@ func (w *Weaknesses) lossesSection() layout.Section {
 	commands := layout.Folded{Title: "Commands to reproduce each failure"}
 	for _, l := range w.Losses {
 		fate := layout.Cell{Text: outcomeText(l)}
-		if l.Sort != spof.System {
+		if l.Sort != spof.System { // not the loss of all machines of a system
 			fate.Tone = map[spof.Outcome]layout.Tone{spof.Stops: layout.Bad, spof.Degrades: layout.Open, spof.Undecided: layout.Open}[l.Outcome]
 		}
 		t.Rows = append(t.Rows, []layout.Cell{{Text: lossLabel(l)}, harmCell(l), fate, {Text: words.Grouped(l.Runs)}})
@@ -124,7 +125,7 @@ func (w *Weaknesses) lossesSection() layout.Section {
 		s.Add(t, layout.Note("Each failure is compared with a fault-free run of the same requests. Ranges are 95% confidence intervals. "+
 			"Losing all machines of a system at once does not count as a single point of failure."), commands)
 	}
-	s.Add(layout.List(laterCaveats(w.RankedCaveats)))
+	s.Add(layout.List(caveatsBelowTable(w.RankedCaveats)))
 	return s
 }
 
@@ -135,7 +136,7 @@ func harmCell(l *spof.Loss) (c layout.Cell) {
 		return c
 	}
 	h := l.Cost()
-	c.Text, c.Bar = percent(h.Value)+"%"+ofLoad(worstWorkload(l)), &layout.Bar{Value: float64(h.Value)}
+	c.Text, c.Bar = percent(h.Value)+"%"+ofWorkload(worstWorkload(l)), &layout.Bar{Value: float64(h.Value)}
 	if l.Runs > 1 && h.Low < h.High {
 		c.Detail = percent(h.Low) + " to " + percent(h.High)
 		c.Bar.Low, c.Bar.High = float64(h.Low), float64(h.High)

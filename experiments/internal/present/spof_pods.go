@@ -45,7 +45,7 @@ func podsPlace(l *spof.Loss) string {
 }
 
 // podsHarm says for how long requests fail when the pods are lost. It returns "" for lasting errors, which
-// lesserHarm reports.
+// another sentence reports (see lesserHarm).
 func podsHarm(l *spof.Loss) string {
 	switch {
 	case l.Outcome == spof.Degrades:

@@ -19,14 +19,14 @@ func fatalRegions(r *spof.Result) string {
 	}
 	text := "If " + lossName(fatal[0]) + " fails, requests from " + affectedWorkloads(fatal[0]) + " fail until it is restored."
 	if len(fatal) > 1 {
-		text += " There is also a lasting outage if " + anyLoss(fatal[1:], namesInVerdict) + " fails."
+		text += " There is also a lasting outage if " + lossNamesWithOr(fatal[1:], namesInVerdict) + " fails."
 	}
 	return text
 }
 
-// regionDoubts qualifies "no single point of failure" if a region failure is undecided or causes lasting
-// errors.
-func regionDoubts(r *spof.Result) (sentences []string) {
+// regionFailureWarnings qualifies "no single point of failure" if a region failure is undecided or causes
+// lasting errors.
+func regionFailureWarnings(r *spof.Result) (sentences []string) {
 	if r.Status != spof.None {
 		return nil
 	}

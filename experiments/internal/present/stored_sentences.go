@@ -41,7 +41,7 @@ func (c *candidate) caveats() caveat.List {
 	if c.Status == find.Met {
 		all = append(all, caveat.Stored(caveat.StoredWithAnswer, c.Caveat)...)
 	}
-	if c.Measured != nil {
+	if c.Measured != nil { // its cost was measured in simulations
 		all = append(all, caveat.Stored(caveat.StoredRemark, c.Measured.Remarks...)...)
 	}
 	return all
@@ -61,7 +61,7 @@ func (c *candidate) upgradeOldFormat(name string) {
 }
 
 // upgradeOldFormat fills in what old folders of find --most lack: the NamedCollapse of each value
-// tried, and the Remedy.
+// tried, and the Remedy: what the user can change to get a verdict from an undecided search.
 func (l *limit) upgradeOldFormat() {
 	for _, p := range append([]*probe{l.Best, l.Next}, l.Candidates...) {
 		if p != nil {

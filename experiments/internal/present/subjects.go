@@ -103,7 +103,7 @@ func (c Catalog) subjects(wanted func(lesson string) bool) []Subject {
 	for _, f := range decode.FigureKinds() {
 		all = append(all, Subject{"figure", "", f.Name, firstSentence(f.Doc), func(p *Page) { p.figure(f) }})
 	}
-	for _, part := range decode.Parts() {
+	for _, part := range decode.Parts() { // the sections of a scenario file
 		all = append(all, Subject{"part", "", part.Name, firstSentence(part.Doc), func(p *Page) { p.partOf(part) }})
 	}
 	for _, t := range topics() {
@@ -122,6 +122,7 @@ func (c Catalog) measures() (all []Subject) {
 		if slices.ContainsFunc(measures[:i], same) {
 			continue
 		}
+		// The explanation lists the kinds of systems that have the measure; the manual also defines each.
 		tell := func(p *Page) { p.measure(m, p.withDefinitions(c, c.owners(same))) }
 		all = append(all, Subject{"measure", "", m.Name, firstSentence(m.Doc), tell})
 		for _, name := range m.Synonyms {

@@ -131,7 +131,7 @@ func newYearView(one OneYear, caveats caveat.List, l language.Language) yearView
 
 // downtime prints minutes, with enough digits to tell them from the error budget.
 func (v yearView) downtime(e year.Estimate) (value, interval string) {
-	return v.estimate(e, budgetLimits(v.year.Result)...)
+	return v.estimate(e, budgetRoundingLimits(v.year.Result)...)
 }
 
 // cause names a failure mode in a sentence.
@@ -158,6 +158,7 @@ func (v yearView) causeNamed(name string, in *year.Result) string {
 // target describes the machines that a failure mode hits and the pods on them. It may be empty, as for a
 // site outage.
 func (v yearView) target(m year.Mode) string {
+	// A clause on how many of a deployment's pods fail, with {1} for its name.
 	pods := modes.Extent(m.Pods).Template()
 	if pods == "" {
 		return v.machinesHit(m)

@@ -399,7 +399,7 @@ func (v reviewView) rejectedTable() layout.Table {
 	for _, r := range v.review.Advice.Rejected {
 		text := v.remedy(r)
 		saved, interval := v.downtime(r.Saves)
-		if r.Rough {
+		if r.Rough { // rejected by a quick screening, without a full yearly estimate
 			interval = v.say("a rough estimate")
 		}
 		t.Rows = append(t.Rows, []layout.Cell{

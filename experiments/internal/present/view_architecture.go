@@ -24,7 +24,7 @@ func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
 	for _, l := range s.Loads {
 		g.DescribeLoad(l.Name, v.rateOf(l))
 	}
-	sites, gaps := v.stoppingSites(s), rates.Missing(s)
+	sites, gaps := v.singlePointSites(s), rates.Missing(s) // gaps: the parts without a failure rate
 	for _, n := range g.Nodes() {
 		if !n.Load {
 			v.mark(g, n, sites)
@@ -42,7 +42,7 @@ func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
 
 // mark annotates a system's box in the diagram with its weaknesses and, unless it is minor, the downtime
 // that it causes.
-func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites []string) {
+func (v yearView) mark(g *architecture.Graph, n architecture.Node, singlePointSites []string) {
 	var down float64
 	var weaknesses []string
 	for _, m := range v.year.Modes {
@@ -64,7 +64,7 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites
 			weaknesses = words.Once(weaknesses, v.say("only one pod"))
 		}
 	}
-	if len(n.Places) == 1 && slices.Contains(stoppingSites, n.Places[0].Name) {
+	if len(n.Places) == 1 && slices.Contains(singlePointSites, n.Places[0].Name) {
 		weaknesses = append(weaknesses, v.say("only at site {1}", n.Places[0].Name))
 	}
 	for _, text := range weaknesses {
@@ -119,8 +119,8 @@ func isSinglePoint(m year.Mode) bool {
 // rather than a node pool.
 func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
 
-// stoppingSites returns the sites and regions at which a fault stops nearly all requests.
-func (v yearView) stoppingSites(s *experiments.Scenario) (sites []string) {
+// singlePointSites returns the sites and regions at which a fault stops nearly all requests.
+func (v yearView) singlePointSites(s *experiments.Scenario) (sites []string) {
 	for _, m := range v.year.Modes {
 		f := s.Fault(m.Cause.Fault)
 		isSiteOutage := f != nil && lastingShare(m) >= judge.StoppingShare && rates.IsPlace(s, f.Target.Text)

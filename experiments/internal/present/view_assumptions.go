@@ -102,9 +102,9 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 }
 
 // knowsBreakEvenRates reports whether break-even rates are meaningful: there is a goal, and a finished estimate
-// that is not far below its upper bound (see mostlyUnobserved).
+// that is not far below its upper bound (see isFarBelowUpperBound).
 func (v yearView) knowsBreakEvenRates() bool {
-	return v.year.Goal > 0 && !v.year.Interrupted && !mostlyUnobserved(v.year.Result)
+	return v.year.Goal > 0 && !v.year.Interrupted && !isFarBelowUpperBound(v.year.Result)
 }
 
 // breakEvenCell returns the break-even cell of a fault: the failure rate, or share of correlated failures, at which
@@ -117,7 +117,7 @@ func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 		case flip.Input == "together":
 			details = append(details, v.say("{1} of failures also hitting a second target", roughPercent(flip.At)))
 		default:
-			factor := flip.At / flip.Now
+			factor := flip.At / flip.Now // the break-even rate over the current one
 			c.Text = v.say("every {1}", v.meanTime(meanGapAtRate(f, factor)))
 			details = append(details, v.say("{1} times as often", roughFactor(factor)))
 		}
@@ -207,7 +207,7 @@ func (v yearView) guessesTable() layout.Table {
 				flip.Text = v.say("above {1}", f.Value)
 			}
 		}
-		t.Rows = append(t.Rows, []layout.Cell{{Text: rangeName(r), Detail: r.Text}, v.rangeEnd(r.Low), v.rangeEnd(r.High), flip})
+		t.Rows = append(t.Rows, []layout.Cell{{Text: rangedInputName(r), Detail: r.Text}, v.rangeEnd(r.Low), v.rangeEnd(r.High), flip})
 	}
 	return t
 }
@@ -227,7 +227,7 @@ func (v yearView) rangeEnd(end year.Trial) layout.Cell {
 // rateOf says in a few words how large a load is.
 func (v yearView) rateOf(l experiments.Load) string {
 	switch {
-	case l.Open != nil && l.Open.Curve != nil:
+	case l.Open != nil && l.Open.Curve != nil: // the rate varies over time
 		return v.say("up to {1} requests/s", roughPlain(l.Open.PerSecond))
 	case l.Open != nil:
 		return v.say("{1} requests/s", roughPlain(l.Open.PerSecond))

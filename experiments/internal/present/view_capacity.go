@@ -84,13 +84,14 @@ func (v reviewView) bottleneck() string {
 	if c.Best == nil || c.Bottleneck == nil {
 		return ""
 	}
+	// Part translates with the named section of the translation catalog.
 	name, busy := v.Part("resource", quotedResource(*c.Bottleneck)), roughPercent(c.Bottleneck.Utilisation)
 	const saturated = 0.8 // below this utilisation, a growing backlog is the likelier limit (a heuristic)
 	backlogGrows := c.Next != nil && c.Next.BacklogIn != ""
 	if c.Bottleneck.Utilisation < saturated && backlogGrows {
 		return v.say("Bottleneck: the asynchronous work of {1}, whose backlog grows at {2}.", v.quote(c.Next.BacklogIn), c.valueLabel(c.Next))
 	}
-	if c.Bottleneck.Utilisation < busyHigh {
+	if c.Bottleneck.Utilisation < bottleneckUtilisation {
 		return v.say("Nothing is near its limit at {1}; busiest: the {2}, at {3}.", c.valueLabel(c.Best), name, busy)
 	}
 	text := v.say("Bottleneck: the {1}, {2} busy at {3}.", name, busy, c.valueLabel(c.Best))
@@ -108,6 +109,7 @@ func (v reviewView) capacitySection() layout.Section {
 	if c == nil {
 		return s
 	}
+	// "codes" is the section of the translation catalog for lists of expectations.
 	notes := []string{v.say("Capacity is the highest sustained value of {1} that meets {2}, in the unchanged design and with no faults. `yield` is availability: the share of requests that succeed within the deadline.", c.Path, v.Part("codes", c.Goal)), v.Text(c.Doubt)}
 	if c.hasUnmeasuredBottleneck() {
 		notes = append(notes, v.Text(unmeasuredResourceNote))
@@ -126,13 +128,13 @@ func (v reviewView) capacitySection() layout.Section {
 func (v reviewView) resourcesTable() (t layout.Table) {
 	const rowsMax = 4
 	c := v.review.Capacity
-	severalBusy := c.Best != nil && len(c.Best.Busy) > 1 && c.Best.Busy[1].Utilisation >= busyLeast
+	severalBusy := c.Best != nil && len(c.Best.Busy) > 1 && c.Best.Busy[1].Utilisation >= notableUtilisation
 	if !severalBusy {
 		return t
 	}
 	t.Columns = []string{v.say("Resource"), v.say("Busy at {1}", c.valueLabel(c.Best))}
 	for _, r := range c.Best.Busy {
-		if len(t.Rows) < rowsMax && r.Utilisation >= busyLeast {
+		if len(t.Rows) < rowsMax && r.Utilisation >= notableUtilisation {
 			busy := layout.Cell{Text: roughPercent(r.Utilisation), Bar: &layout.Bar{Value: r.Utilisation}}
 			t.Rows = append(t.Rows, []layout.Cell{{Text: v.Part("resource", resourceName(r))}, busy})
 		}

@@ -27,7 +27,7 @@ func (v yearView) modesSection() layout.Section {
 		v.say("Downtime is weighted by requests: 10 minutes in which half of them fail count as 5."),
 		v.say("Ranges are 95% confidence intervals. A row for overlapping faults shows only the additional downtime that the overlap causes."),
 	)), v.rulesTable(), v.sharesTable())
-	for _, note := range shareNotes(v.year) {
+	for _, note := range ratioMeasureNotes(v.year) {
 		s.Add(layout.Note(v.Text(note)))
 	}
 	return s
@@ -42,6 +42,7 @@ func (v yearView) modesTable(named int) layout.Table {
 		most = max(most, m.BadMinutes.Value)
 	}
 	for _, m := range rows {
+		// Part translates the fault's name, and target describes the machines that it hits.
 		name, times := layout.Cell{Text: cmp.Or(v.Part("mode", m.RiskName), m.Name), Detail: v.target(m)}, layout.Cell{}
 		if m.PerYear > 0 {
 			times.Text = roughPlain(m.PerYear)
@@ -55,9 +56,9 @@ func (v yearView) modesTable(named int) layout.Table {
 	return t
 }
 
-// modeRows returns the first named failure modes and any that stand out, followed by one total for the
-// other simulated modes and one for the unsimulated ones. No mode counts twice, so the rows add up to the
-// yearly total.
+// modeRows returns the first failure modes, up to the number named, and any that stand out. Then come
+// one total for the other simulated modes and one for the unsimulated ones. No mode counts twice, so the
+// rows add up to the yearly total.
 func (v yearView) modeRows(named int) (rows []year.Mode) {
 	r := v.year.Result
 	var tried, untried []year.Mode
@@ -164,7 +165,7 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 		}
 	case m.LostIn != nil: // overlapping faults, whose rate counts only what the overlap adds
 		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(v.quoteEach(m.LostIn))), Tone: layout.Bad}
-	case v.year.LossInterval == nil:
+	case v.year.LossInterval == nil: // no system stores data
 	case !m.Tried:
 		c.Text = v.say("not simulated")
 	default:
@@ -176,7 +177,7 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 // singleYears describes how downtime varies from year to year. It returns "" if the estimate is
 // unreliable.
 func (v yearView) singleYears() string {
-	y, limits := v.year, budgetLimits(v.year.Result)
+	y, limits := v.year, budgetRoundingLimits(v.year.Result)
 	unreliable := y.Unknown.What != "" || y.Interrupted
 	if unreliable || y.Years.Bad <= 0 {
 		return ""
@@ -195,8 +196,8 @@ func (v yearView) rulesTable() layout.Table {
 	for _, r := range v.year.Rules {
 		evidence := layout.Cell{Detail: v.Text(r.Why)}
 		switch {
-		case r.Share != nil:
-			evidence.Text = formatAvailability(*r.Share, limitOrNone(r.Limit)...)
+		case r.Share != nil: // an expectation on a share of requests, with the threshold Limit
+			evidence.Text = formatAvailability(*r.Share, roundingLimits(r.Limit)...)
 		case r.Mean != nil:
 			evidence.Text = v.say("the average over the year")
 		default:

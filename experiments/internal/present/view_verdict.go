@@ -77,7 +77,7 @@ func (v yearView) headline() string {
 }
 
 // qualification returns the sentences without which the headline could mislead: an interruption, which
-// requests count, and the leading caveats.
+// requests count, and the leading caveats (those that could overturn the verdict).
 func (v yearView) qualification() string {
 	var sentences []string
 	if v.year.Interrupted {
@@ -88,7 +88,7 @@ func (v yearView) qualification() string {
 	if len(v.year.Loads) > 0 {
 		sentences = append(sentences, v.say("Only the requests of {1} count.", v.list(v.quoteEach(v.year.Loads))))
 	}
-	if deciding := decidingGuesses(v.year); deciding != nil {
+	if deciding := decidingInputRanges(v.year); deciding != nil {
 		sentences = append(sentences, v.say("The verdict depends on the guessed value of {1}.", v.list(deciding)))
 	}
 	if v.original.asyncWorkAddsDowntime() && v.original.YieldOnly {
@@ -114,7 +114,7 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 	if hasOnlyBounds(r) {
 		a.Low = max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
 	}
-	d := digits.ForPercent(decimals(100*(1-a.Low)), limitOrNone(r.Goal), a.Value, a.Low, a.High)
+	d := digits.ForPercent(decimals(100*(1-a.Low)), roundingLimits(r.Goal), a.Value, a.Low, a.High)
 	const decimalsMax = 8
 	roundsTo100 := func() bool { return !hasOnlyBounds(r) && digits.Percent(a.Value, d) == digits.Percent(1, d) }
 	for d < decimalsMax && roundsTo100() { // a design with downtime must not show 100%
@@ -129,7 +129,7 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 
 // hasOnlyBounds reports whether a point estimate would mislead, because the simulations observed no
 // downtime or only a small part of what is possible.
-func hasOnlyBounds(r *year.Result) bool { return mostlyUnobserved(r) || r.BadMinutes.Value <= 0 }
+func hasOnlyBounds(r *year.Result) bool { return isFarBelowUpperBound(r) || r.BadMinutes.Value <= 0 }
 
 func (v yearView) errorBudget() string { return printedBudget(v.year.Budget, []OneYear{v.year}) }
 
@@ -258,7 +258,7 @@ func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 	case d.Kind == year.FewTrials:
 		return v.say("it has had too few simulations")
 	}
-	return v.Part("uncertain", whyDoubted(d, m))
+	return v.Part("uncertain", whyDoubted(d, m)) // translates the wording of nines year
 }
 
 // outcome returns a table cell that says met, missed or undecided.

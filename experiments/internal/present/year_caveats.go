@@ -21,7 +21,8 @@ func (y *AllYears) Qualify(file *experiments.File) {
 	y.RankedCaveats = ranked(WithoutWindow(file), yearCaveats(y.All()), caveat.Of(caveat.AxesLeftOut, y.AxesLeftOut))
 }
 
-// Qualify ranks the caveats of the file and of all points.
+// Qualify ranks the caveats of the file and of all points (configurations of the sweep). It omits those
+// about the scenario's measurement window, which yearly estimates do not use.
 func (c *Curves) Qualify(file *experiments.File) {
 	var names, losing []string
 	var lists []caveat.List
@@ -50,7 +51,7 @@ func (c *Curves) Qualify(file *experiments.File) {
 		all = all.With(loss).With(possibleLosses(years[1:])...)
 	}
 	for i := range all {
-		all[i].Where = c.byVariant(all[i].Where)
+		all[i].Where = c.shortenToVariants(all[i].Where)
 	}
 	c.RankedCaveats = ranked(WithoutWindow(file), all)
 }
@@ -82,9 +83,9 @@ func possibleLosses(others []OneYear) caveat.List {
 	return caveat.List{caveat.New(caveat.UnobservedLoss, nil, rough(bound))}
 }
 
-// byVariant shortens a list of configuration names: if all configurations of a variant are listed, the
-// variant's name replaces them.
-func (c *Curves) byVariant(points []string) (names []string) {
+// shortenToVariants shortens a list of configuration names: if all configurations of a variant are listed,
+// the variant's name replaces them.
+func (c *Curves) shortenToVariants(points []string) (names []string) {
 	isListed := func(p YearPoint) bool { return slices.Contains(points, c.shortName(p)) }
 	for _, ofVariant := range groupedBy(c.Points, func(p YearPoint) string { return p.Variant }) {
 		listed := slices.DeleteFunc(slices.Clone(ofVariant), func(p YearPoint) bool { return !isListed(p) })
@@ -119,6 +120,7 @@ func yearCaveats(all []OneYear) caveat.List {
 		}
 	}
 	caveats := caveat.Across(names, lists).Given(unanimous(all, yearVerdict))
+	// judged has the numbers that the goal applies to, which may count incomplete asynchronous work.
 	if judged, _ := judgedYears(all); len(judged) == 1 {
 		caveats = demoted(caveats, judged[0].Result)
 	}
@@ -155,6 +157,7 @@ func yearVerdict(y OneYear) caveat.Verdict {
 func (y OneYear) caveats() caveat.List {
 	all := y.Caveats
 	if all == nil {
+		// An old results folder has only sentences: remarks, and differences from real products.
 		all = storedCaveats(y.Remarks, y.Differences)
 	}
 	if what := y.Judged().Unknown.What; what != "" {
@@ -177,7 +180,7 @@ func demoted(caveats caveat.List, r *year.Result) caveat.List {
 		}
 		missedAnyway := r.Missed && ofOthers > r.Budget
 		if c.Code == caveat.Difference && missedAnyway {
-			caveats[i].Confirms = true
+			caveats[i].Confirms = true // ranks it as only confirming the verdict
 		}
 	}
 	return caveats.Ranked()

@@ -52,6 +52,7 @@ func (c *Curves) Side(name, choice string) (YearSide, error) {
 	}
 	chosen := *c
 	chosen.Points = s.points
+	// Rebuild the caveats from the chosen points and the warnings about the scenario file.
 	chosen.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
 	s.caveats = chosen.RankedCaveats
 	return s, nil
@@ -188,12 +189,12 @@ func (c *YearComparison) Tell(p *Page) {
 			more++
 		}
 	}
-	p.Heading(p.Wrap(firstParagraph(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
 	p.Line("")
 	const columnA, columnB = 1, 2 // dropped if the terminal is too narrow
 	p.fitTable(rows, columnB, columnA)
 	p.notes(append(notes, "~: not significant. The range of B - A combines the opposite ends of both 95% confidence intervals."))
-	p.notes(laterCaveats(c.RankedCaveats))
+	p.notes(caveatsBelowTable(c.RankedCaveats))
 }
 
 // answer returns the opening sentence. fewer and more count the pairs in which B has significantly fewer

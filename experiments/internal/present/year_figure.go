@@ -66,7 +66,7 @@ func (y *AllYears) Figure() figures.Drawn {
 	for _, r := range best.Ranges {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
-				f.Totals = append(f.Totals, row(with+rangeName(r)+" "+end.Value, *end.Judged()))
+				f.Totals = append(f.Totals, row(with+rangedInputName(r)+" "+end.Value, *end.Judged()))
 			}
 		}
 	}
@@ -82,6 +82,6 @@ func (y *AllYears) Figure() figures.Drawn {
 			f.PartBounds = append(f.PartBounds, row("no trial: "+part.Name, part.BadMinutes))
 		}
 	}
-	f.Shares = sharePanels(all)
+	f.Shares = sharePanels(all) // other reported ratios, such as stale reads
 	return figures.Drawn{Name: "risks", Figure: f}
 }

@@ -23,7 +23,7 @@ type OneYear struct {
 	Shares []year.Share `json:"shares,omitempty"` // the ratio measures under measure.report
 
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
-	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"` // see year.Study.AssumedFactor
+	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"` // the factor on all assumed rates that changes the verdict
 
 	Interrupted bool `json:"interrupted,omitempty"`
 

@@ -20,6 +20,7 @@ import (
 // describeMode describes a failure mode by its fault and, if they are known, the machines that fail: fault "wear" on
 // the leader of "db".
 func describeMode(m year.Mode) string {
+	// pods is empty, or a clause such as ", with all pods of web".
 	which, pods := "one machine", modes.Extent(m.Pods).Clause(m.Deployment)
 	switch {
 	case isFaultFree(m):
@@ -35,6 +36,7 @@ func describeMode(m year.Mode) string {
 	case m.Rank == string(modes.Follower):
 		which = "a follower"
 	}
+	// Part names the machines' system, or their role in it.
 	return fmt.Sprintf("fault %q on %s of %q", m.RiskName, which, m.Part()) + pods
 }
 
@@ -71,7 +73,8 @@ func failsUntilRepair(m year.Mode) bool {
 	return math.Abs(float64(m.Seconds*m.Failing)-downtimeSecondsEach(m)) <= mismatchMax*downtimeSecondsEach(m)
 }
 
-// roughPlain is like rough, but drops trailing zeros for use in a sentence: 2 instead of 2.0.
+// roughPlain formats x with two significant digits, or its whole integer part. Unlike rough, it drops
+// trailing zeros for use in a sentence: 2 instead of 2.0.
 func roughPlain(x float64) string {
 	d := decimals(x)
 	if d > plainPlacesMax { // the exponent form has no trailing zeros
@@ -112,9 +115,9 @@ func withVariant(y OneYear, all []OneYear) string {
 func topCauseSentences(all []OneYear) []string {
 	y := bestYear(all)
 	r := y.Judged()
-	hasRoom := len(all) == 1 && decidingGuesses(y) == nil // the paragraph names no variants or ranges
+	hasRoom := len(all) == 1 && decidingInputRanges(y) == nil // the paragraph names no variants or ranges
 	switch {
-	case mostlyUnobserved(r):
+	case isFarBelowUpperBound(r):
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
 		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), describeModeWithImpact(r.Modes[0]))}
 	case hasRoom && r.Risks[0].BadMinutes.Value > 0: // an old folder, without failure modes

@@ -105,17 +105,18 @@ func resolvedAvailability(e year.Estimate) string {
 	return formatAvailability(e)
 }
 
-// limitOrNone turns an optional goal or error budget, where 0 means none, into the limits that rough
+// roundingLimits turns an optional goal or error budget, where 0 means none, into the limits that rough
 // takes.
-func limitOrNone(limit float64) []float64 {
+func roundingLimits(limit float64) []float64 {
 	if limit == 0 {
 		return nil
 	}
 	return []float64{limit}
 }
 
-// budgetLimits returns the error budget as the limits that rounded downtime must not cross (see rough).
-func budgetLimits(r *year.Result) []float64 { return budgetLeft(r, 0) }
+// budgetRoundingLimits returns the error budget as the limits that rounded downtime must not cross (see
+// rough).
+func budgetRoundingLimits(r *year.Result) []float64 { return budgetLeft(r, 0) }
 
 // budgetLeft returns the error budget minus spent minutes, as limits for rough, or nil without a goal. It
 // returns both the exact and the rounded value, because printedBudget may show either.
@@ -139,7 +140,7 @@ func printedBudget(budget float64, all []OneYear) string {
 	for _, y := range all {
 		add(&y.BadMinutes)
 		totals = append(totals, y.BadMinutes.High+y.Omitted.BadMinutes, y.Years.Median, y.Years.Bad)
-		for _, r := range y.Ranges {
+		for _, r := range y.Ranges { // inputs given as ranges, with the downtime at each end
 			add(r.Low.Judged())
 			add(r.High.Judged())
 		}
@@ -154,7 +155,7 @@ func printedBudget(budget float64, all []OneYear) string {
 // the upper bound plus the allowance is within the error budget, so the sum of the two printed numbers
 // must also stay on the correct side of it.
 func downtimeAndAllowance(r *year.Result) (bad, unseen string) {
-	limits := budgetLimits(r)
+	limits := budgetRoundingLimits(r)
 	high := func() float64 {
 		return digits.Format(fixed).Rounded(r.BadMinutes.High, minutesDecimals(r.BadMinutes, limits))
 	}

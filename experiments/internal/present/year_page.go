@@ -82,7 +82,7 @@ func (y *AllYears) Page(src Source) []byte {
 	var views []yearView
 	for _, one := range y.All() {
 		alone := AllYears{OneYear: one, AxesLeftOut: y.AxesLeftOut}
-		alone.Qualify(src.File)
+		alone.Qualify(src.File) // sets RankedCaveats for this variant alone
 		views = append(views, newYearView(one, alone.RankedCaveats, src.Language))
 	}
 	d := src.document(wording{src.Language}.say("Availability over a year"), y.Stamp, y.Seed)

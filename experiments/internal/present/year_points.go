@@ -67,6 +67,7 @@ func (c *Curves) TellPoint(p *Page, i int) {
 		p.Heading(p.Wrap("No estimate: "+y.Refused+".", p.Style.Width))
 	} else {
 		one := []OneYear{y.OneYear}
+		// OfScenario keeps only the warnings about the scenario file, which apply to every point.
 		p.years(one, ranked(c.RankedCaveats.OfScenario(), yearCaveats(one)))
 	}
 }
@@ -74,12 +75,12 @@ func (c *Curves) TellPoint(p *Page, i int) {
 // PointsSoFar prints the finished configurations of an interrupted sweep. The curves are incomplete, so it
 // reports no thresholds.
 func (p *Page) PointsSoFar(c *Curves) {
-	p.Heading(p.Wrap(firstParagraph(interruptedNote, c.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(withLeadingCaveats(interruptedNote, c.RankedCaveats), p.Style.Width))
 	p.Line("")
 	rows := []table.Row{{"", c.unit() + " a year", "goal"}}
 	for _, y := range c.Points {
-		rows = append(rows, table.Row{y.fullName(), formatEstimate(y.downtime(), limitOrNone(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
+		rows = append(rows, table.Row{y.fullName(), formatEstimate(y.downtime(), roundingLimits(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
 	}
 	p.fitTable(rows)
-	p.notes(laterCaveats(c.RankedCaveats))
+	p.notes(caveatsBelowTable(c.RankedCaveats))
 }

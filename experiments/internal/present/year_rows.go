@@ -21,7 +21,7 @@ const (
 	minorShare    = 0.01 // of the total downtime; an overlap of faults below it is negligible
 )
 
-// yearRow is a row of the table, the figure and the designer: a mode, or the sum of several.
+// yearRow is a row of the table, the figure and the lab's design editor: a mode, or the sum of several.
 type yearRow struct {
 	year.Mode
 	noInterval bool // a sum from an old folder, which has no confidence interval
@@ -153,7 +153,7 @@ func storedRows(r *year.Result) (rows []yearRow) {
 // downtime prints the minutes of a row.
 func (row yearRow) downtime(of *year.Result) string {
 	if !row.Tried {
-		return "no trial, up to " + rough(row.BadMinutes.High, budgetLimits(of)...)
+		return "no trial, up to " + rough(row.BadMinutes.High, budgetRoundingLimits(of)...)
 	}
-	return formatEstimate(row.BadMinutes, budgetLimits(of)...)
+	return formatEstimate(row.BadMinutes, budgetRoundingLimits(of)...)
 }

@@ -85,11 +85,12 @@ func (p *Page) reportedShares(all []OneYear) {
 	if len(rows) > 1 {
 		p.fitTable(rows)
 	}
-	p.notes(shareNotes(all...))
+	p.notes(ratioMeasureNotes(all...))
 }
 
-// shareNotes explains which measures have no estimate, and which have only a reliable confidence interval.
-func shareNotes(all ...OneYear) (notes []string) {
+// ratioMeasureNotes explains which measures have no estimate, and which have only a reliable confidence
+// interval.
+func ratioMeasureNotes(all ...OneYear) (notes []string) {
 	for _, y := range all {
 		for _, s := range y.Shares {
 			if s.LeftOut != "" {

@@ -30,7 +30,7 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		}
 	}
 	if y.RankedCaveats == nil {
-		y.Qualify(new(experiments.File))
+		y.Qualify(new(experiments.File)) // rebuilds them from the result
 	}
 	return y, nil
 }
@@ -96,7 +96,7 @@ func (y *OneYear) Interrupt() {
 	for i := range y.Rules {
 		y.Rules[i].Met = false
 	}
-	for i := range y.Ranges {
+	for i := range y.Ranges { // inputs given as ranges, each estimated at three values
 		r := &y.Ranges[i]
 		r.Low.Met, r.Middle.Met, r.High.Met = false, false, false
 	}

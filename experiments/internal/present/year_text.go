@@ -49,7 +49,7 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 		}
 		for _, one := range all {
 			bad, _ := downtimeAndAllowance(one.Result)
-			rows = append(rows, table.Row{one.Variant, formatAvailability(one.Availability, limitOrNone(one.Goal)...), bad, one.verdict(one.BadMinutes, one.Met, one.Missed)})
+			rows = append(rows, table.Row{one.Variant, formatAvailability(one.Availability, roundingLimits(one.Goal)...), bad, one.verdict(one.BadMinutes, one.Met, one.Missed)})
 		}
 		const downtimeColumn = 2 // dropped if the terminal is too narrow
 		p.fitTable(rows, downtimeColumn)
@@ -65,8 +65,8 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
-	p.reportedShares(all)
-	p.notes(slices.Concat([]string{neverSeenNote}, rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
+	p.reportedShares(all) // other ratios, such as stale reads
+	p.notes(slices.Concat([]string{neverSeenNote}, inputRangeNotes(best), yearNotes(best, all, unit), caveatsBelowTable(caveats)))
 }
 
 // nameColumnMin is the narrowest column in which wrapped names are still readable (a heuristic).
@@ -74,7 +74,7 @@ const nameColumnMin = 16
 
 // fitTable prints a table whose first row is the header and whose first column has names. To fit the
 // terminal it first wraps the names, then drops the spare columns, and finally puts the numbers below the
-// names. spare lists column indexes in descending order. fitted may modify rows.
+// names. spare lists column indexes in descending order. fitTable may modify rows.
 func (p *Page) fitTable(rows []table.Row, spare ...int) {
 	room, numbers := p.Style.Width, []table.ColumnConfig{}
 	for column := 1; column < len(rows[0]); column++ {
@@ -180,7 +180,7 @@ func yearOpening(all []OneYear) []string {
 // yearFindings returns the sentences on the estimate, with or without the verdict on the goal.
 func yearFindings(all []OneYear, withVerdict bool) []string {
 	best := bestYear(all)
-	sentences := []string{ruleVerdicts(all) + best.downtimeSoFar() + best.availabilitySentence() + withVariant(best, all) + "."}
+	sentences := []string{unmetExpectations(all) + best.downtimeSoFar() + best.availabilitySentence() + withVariant(best, all) + "."}
 	if best.missingCallsSentence() != "" {
 		sentences = slices.Insert(sentences, 0, best.missingCallsSentence())
 	}
@@ -191,18 +191,18 @@ func yearFindings(all []OneYear, withVerdict bool) []string {
 		}
 		sentences = append(sentences, fmt.Sprintf("The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal)))
 	}
-	if deciding := decidingGuesses(best); deciding != nil {
+	if deciding := decidingInputRanges(best); deciding != nil {
 		sentences = append(sentences, "That depends on your guess of "+words.List(deciding, "and")+".")
 	}
 	return sentences
 }
 
-// decidingGuesses names the inputs given as ranges, such as repair: 1h..4h, within which the verdict
+// decidingInputRanges names the inputs given as ranges, such as repair: 1h..4h, within which the verdict
 // changes.
-func decidingGuesses(y OneYear) (names []string) {
+func decidingInputRanges(y OneYear) (names []string) {
 	for _, r := range y.Ranges {
 		if r.Flip != nil {
-			names = words.Once(names, rangeName(r))
+			names = words.Once(names, rangedInputName(r))
 		}
 	}
 	return names
@@ -249,13 +249,14 @@ func (p *Page) risks(y OneYear, unit string) {
 	}
 	bad, omitted := downtimeAndAllowance(r)
 	rows = append(rows, table.Row{"all", "", bad, share(r.BadMinutes.Value)})
-	if y.responsesOnly != nil {
-		rows = append(rows, table.Row{"of which failed requests", "", formatEstimate(y.responsesOnly.BadMinutes, budgetLimits(r)...), share(y.responsesOnly.BadMinutes.Value)})
+	if y.responsesOnly != nil { // the total also counts incomplete asynchronous work
+		rows = append(rows, table.Row{"of which failed requests", "", formatEstimate(y.responsesOnly.BadMinutes, budgetRoundingLimits(r)...), share(y.responsesOnly.BadMinutes.Value)})
 	}
 	unseen := table.Row{neverSeen, "", "up to " + omitted, ""}
 	if r.OmittedIsCalm {
 		unseen[0] = neverSeenCalm
 	}
+	// If the goal is missed anyway, the allowance's share of the error budget is omitted.
 	if onlyConfirms := r.Missed && len(r.Modes) > 0; r.Goal > 0 && !onlyConfirms {
 		unseen[3] = share(r.Omitted.BadMinutes)
 	}
@@ -263,7 +264,7 @@ func (p *Page) risks(y OneYear, unit string) {
 	p.fitTable(append(rows, unseen), shareColumn, frequencyColumn)
 }
 
-func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
+func rangedInputName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
 
 // ranges prints the downtime and the verdict at both ends of each input given as a range.
 func (p *Page) ranges(y OneYear, unit string) {
@@ -271,8 +272,8 @@ func (p *Page) ranges(y OneYear, unit string) {
 	for _, r := range y.Ranges {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
-				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
-				rows = append(rows, table.Row{name, formatEstimate(*end.Judged(), budgetLimits(y.Result)...), y.verdict(*end.Judged(), end.Met, end.Missed)})
+				name := fmt.Sprintf("%s %s instead of %s", rangedInputName(r), end.Value, r.Middle.Value)
+				rows = append(rows, table.Row{name, formatEstimate(*end.Judged(), budgetRoundingLimits(y.Result)...), y.verdict(*end.Judged(), end.Met, end.Missed)})
 			}
 		}
 	}
@@ -282,9 +283,9 @@ func (p *Page) ranges(y OneYear, unit string) {
 	}
 }
 
-// rangeNotes says at which value of each range the verdict changes, and why any end of a range has no
+// inputRangeNotes says at which value of each range the verdict changes, and why any end of a range has no
 // estimate.
-func rangeNotes(y OneYear) (notes []string) {
+func inputRangeNotes(y OneYear) (notes []string) {
 	var reasons []string
 	lacking := make(map[string][]string)
 	for _, r := range y.Ranges {
@@ -296,11 +297,11 @@ func rangeNotes(y OneYear) (notes []string) {
 			if f.Low != f.High {
 				at += " [" + f.Low + ", " + f.High + "]"
 			}
-			notes = append(notes, fmt.Sprintf("The goal is missed if %s is %s about %s.", rangeName(r), side, at))
+			notes = append(notes, fmt.Sprintf("The goal is missed if %s is %s about %s.", rangedInputName(r), side, at))
 		}
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes == nil {
-				reasons, lacking[end.Why] = words.Once(reasons, end.Why), append(lacking[end.Why], rangeName(r)+" "+end.Value)
+				reasons, lacking[end.Why] = words.Once(reasons, end.Why), append(lacking[end.Why], rangedInputName(r)+" "+end.Value)
 			}
 		}
 	}
@@ -323,10 +324,10 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	} else if y.Goal > 0 {
 		note("The error budget is %s %s. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
-	if limits := budgetLimits(y.Result); y.Years.Bad > 0 {
+	if limits := budgetRoundingLimits(y.Result); y.Years.Bad > 0 {
 		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))
 	}
-	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedBreakEvenNotes(y), sensitivityNotes(y), ruleNotes(y), stressTestNotes(y.Result))
+	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedBreakEvenNotes(y), sensitivityNotes(y), lossAndExpectationNotes(y), stressTestNotes(y.Result))
 	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
 	adviceInOpening := y.undecidedResult() != nil || y.adviceRepeatsMissingCalls()
 	if undecided && !adviceInOpening {
@@ -337,10 +338,10 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 }
 
 // sensitivityNotes says at which failure rate, or share of common-cause failures, the verdict would
-// change. It is silent if one of the user's own ranges changes the verdict, which rangeNotes reports.
+// change. It is silent if one of the user's own ranges changes the verdict, which inputRangeNotes reports.
 func sensitivityNotes(y OneYear) (notes []string) {
 	const notesMax = 2 // keeps the output short; the JSON has all
-	if y.Goal == 0 || decidingGuesses(y) != nil {
+	if y.Goal == 0 || decidingInputRanges(y) != nil {
 		return nil
 	}
 	opposite := "missed"

@@ -35,7 +35,7 @@ func columnTitle(unit string) string {
 // asyncWorkAddsDowntime reports whether counting asynchronous work changes the printed minutes. If not, the output
 // mentions only availability.
 func (y OneYear) asyncWorkAddsDowntime() bool {
-	limits := budgetLimits(y.Result)
+	limits := budgetRoundingLimits(y.Result)
 	return y.Fulfilled != nil && formatEstimate(y.Fulfilled.BadMinutes, limits...) != formatEstimate(y.BadMinutes, limits...)
 }
 
@@ -47,7 +47,7 @@ func judgedYears(all []OneYear) ([]OneYear, string) {
 		if y.asyncWorkAddsDowntime() && !y.YieldOnly {
 			work := *y.Fulfilled
 			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
-			all[i].Result, all[i].Years = &work, y.FulfilledYears
+			all[i].Result, all[i].Years = &work, y.FulfilledYears // Years: the variation from year to year
 			all[i].responsesOnly = y.Result
 			unit = unfulfilledUnit
 		}
@@ -66,9 +66,9 @@ func (y OneYear) availabilitySentence() string {
 	return availabilityOrBounds(y.Result, "Between") + " of a year's requests succeed"
 }
 
-// mostlyUnobserved reports whether there is no verdict, and the estimate is so far below its upper bound
+// isFarBelowUpperBound reports whether there is no verdict, and the estimate is so far below its upper bound
 // that printing it as the result would mislead.
-func mostlyUnobserved(r *year.Result) bool {
+func isFarBelowUpperBound(r *year.Result) bool {
 	const boundRatio = 10 // heuristic: an order of magnitude
 	open := !r.Met && !r.Missed && (r.Goal > 0 || r.Unknown.What != "")
 	return open && boundRatio*r.BadMinutes.Value <= r.BadMinutes.High
@@ -79,21 +79,21 @@ func mostlyUnobserved(r *year.Result) bool {
 func (y OneYear) downtimeSoFar() string {
 	r := y.Judged()
 	hasEstimate := len(r.Modes) > 0 && r.BadMinutes.Value > 0
-	if !hasEstimate || !mostlyUnobserved(r) {
+	if !hasEstimate || !isFarBelowUpperBound(r) {
 		return ""
 	}
-	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLimits(r)...))
+	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetRoundingLimits(r)...))
 }
 
-// availabilityOrBounds formats the availability of r. If r is mostlyUnobserved it gives only bounds, which include
-// the allowance for unobserved failures and follow the word between (capitalized or not).
+// availabilityOrBounds formats the availability of r. If isFarBelowUpperBound(r), it gives only bounds,
+// which include the allowance for unobserved failures and follow the word between (capitalized or not).
 func availabilityOrBounds(r *year.Result, between string) string {
 	a := r.Availability
-	if !mostlyUnobserved(r) {
-		return formatAvailability(a, limitOrNone(r.Goal)...)
+	if !isFarBelowUpperBound(r) {
+		return formatAvailability(a, roundingLimits(r.Goal)...)
 	}
 	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
-	d := digits.ForPercent(decimals(100*(1-low)), limitOrNone(r.Goal), low, a.High)
+	d := digits.ForPercent(decimals(100*(1-low)), roundingLimits(r.Goal), low, a.High)
 	return fmt.Sprintf("%s %.*f%% and %.*f%%", between, d, 100*low, d, 100*a.High)
 }
 
@@ -132,13 +132,13 @@ func (y OneYear) adviceRepeatsMissingCalls() bool {
 	return y.NoAllClear != "" && y.undecidedResult() == nil
 }
 
-// ruleVerdicts returns a sentence, with a trailing space, for each expectation that is missed or
+// unmetExpectations returns a sentence, with a trailing space, for each expectation that is missed or
 // undecided.
-func ruleVerdicts(all []OneYear) (text string) {
+func unmetExpectations(all []OneYear) (text string) {
 	for _, y := range all {
 		with := withVariant(y, all)
 		for _, r := range y.Rules {
-			checkedPerTrial := r.Share == nil && r.Mean == nil
+			checkedPerTrial := r.Share == nil && r.Mean == nil // not a bound on a yearly percentage or mean
 			if r.Missed && checkedPerTrial {
 				text += fmt.Sprintf("The invariant %s is broken in %s of %s trials%s. ", r.Text, words.Grouped(r.Broken), words.Grouped(r.Episodes), with)
 			} else if !r.Met {
@@ -149,8 +149,9 @@ func ruleVerdicts(all []OneYear) (text string) {
 	return text
 }
 
-// ruleNotes reports how often data is lost, and the evidence for the verdict on each expectation.
-func ruleNotes(y OneYear) (notes []string) {
+// lossAndExpectationNotes reports how often data is lost, and the evidence for the verdict on each
+// expectation.
+func lossAndExpectationNotes(y OneYear) (notes []string) {
 	if y.Losses > 0 {
 		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", y.lossRate())
 		if countsLostWork := y.responsesOnly != nil && len(y.Modes) > 0; !countsLostWork {
@@ -164,7 +165,7 @@ func ruleNotes(y OneYear) (notes []string) {
 		case r.Why != "":
 			notes = append(notes, r.Text+" is undecided. "+r.Why)
 		case r.Share != nil:
-			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, verdictWord(r.Met, r.Missed), formatAvailability(*r.Share, limitOrNone(r.Limit)...)))
+			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, verdictWord(r.Met, r.Missed), formatAvailability(*r.Share, roundingLimits(r.Limit)...)))
 		case r.Mean != nil:
 			notes = append(notes, fmt.Sprintf("%s is %s by its yearly mean.", r.Text, verdictWord(r.Met, r.Missed)))
 		case r.Met:

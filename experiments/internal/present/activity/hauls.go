@@ -45,6 +45,7 @@ func hauls(e experiments.Expression, o *experiments.Observation) []experiments.S
 		bytes[placeOf[from.Host]][placeOf[to.Host]][reach(from, to)] += max(h.Bytes, 0)
 	}
 	var t sampleWriter
+	// Each sample is a tag that gives its type, and two numbers.
 	t.put(tagTotals, int64(len(involved)), int64(len(sites)))
 	for from, place := range places {
 		t.place(place.Name, place.Site)

@@ -49,6 +49,7 @@ func tasks(e experiments.Expression, o *experiments.Observation) []experiments.S
 	for _, host := range rows(byHost) {
 		t.place(o.Machines[host], o.Homes[host].Site)
 		for _, task := range byHost[host][max(0, len(byHost[host])-tasksMax):] {
+			// The tag of the sample packs the phase of the job, such as map or reduce, above two flag bits.
 			flags := task.Phase * perPhase
 			if task.Backup {
 				flags += backup

@@ -178,7 +178,7 @@ func (c *call) count(entries []ask.Entry, w experiments.Window, end sim.Time) {
 		c.made++
 		if e.Ended != guard.Succeeded {
 			c.failed++
-			if e.Succeeded() {
+			if e.Succeeded() { // a fallback answered instead
 				c.fellBack++
 			}
 		}
@@ -193,6 +193,7 @@ func (g *Graph) rank() {
 		callees[c.from] = append(callees[c.from], c.to)
 	}
 	ranked := make(map[*box]bool)
+	// Visit in topological order, callers first.
 	for _, from := range circles.Order(g.boxes, func(b *box) []*box { return callees[b] }) {
 		ranked[from] = true
 		for _, to := range callees[from] {

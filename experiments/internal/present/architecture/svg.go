@@ -133,7 +133,7 @@ func (g *Graph) card(b *box, most int) *card {
 	}
 	for _, call := range g.calls {
 		if call.from == b && call.failed > 0 {
-			loss := ": " + call.loss()
+			loss := ": " + call.loss() // such as "12% failed"
 			line++
 			write(0, line, "loss", shorten(call.to.name, textSize, room-widthOf(loss, textSize))+loss, textSize)
 		}

@@ -67,14 +67,15 @@ func (l Language) Lookup(english string) (text string, whole bool) {
 	return strings.Join(paragraphs, "\n\n") + english[len(body):], found == len(paragraphs)
 }
 
-// Conclusion is report.Conclusion in the language.
+// Conclusion translates the summary of a result: the sentence that the scenario's author wrote, with the
+// measured values filled in.
 func (l Language) Conclusion(r *run.Result) string {
 	passages, ok := l.Passages(r.File.Conclusion)
 	if !ok || l != Chinese {
 		return report.ConclusionIn(l, r)
 	}
 	// The report decides whether the author's sentence is true of these runs. If it is not,
-	// the neutral one comes back, in English.
+	// a generated summary comes back, in English.
 	result, file := *r, *r.File
 	result.File, file.Conclusion = &file, passages
 	return report.ConclusionIn(l, &result)

@@ -35,12 +35,12 @@ func (l Language) Part(section, english string) string {
 // such as "per second".
 func (l Language) Measure(e experiments.Expression) string {
 	label := e.Label()
-	if e.Unit() == experiments.Judgement {
+	if e.Unit() == experiments.Judgement { // a consistency check
 		label = "runs that violate " + e.Text
 	}
 	said, whole := l.Lookup(label)
 	if !whole && e.Event != nil {
-		// Few of the nouns of events have a translation, but all of their names have.
+		// The label describes the event with a noun, and few of those are translated. Every event's name is.
 		plain := e.Measure.Name + " of " + e.Event.Name + " in " + cmp.Or(e.Args["system"], "all systems") + " " + e.Args["when"]
 		said, whole = l.Lookup(strings.TrimSpace(plain))
 	}

@@ -154,6 +154,9 @@ func (x Index) scores(sought string) []float64 {
 	return scores
 }
 
+// terms maps common terms of the field to the entries that cover them, in lines of the form
+// "term, term > target, target".
+//
 //go:embed terms.txt
 var terms string
 
