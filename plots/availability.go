@@ -17,6 +17,8 @@ type Availability struct {
 	Names map[string]string
 	// UnseenInTable leaves the bounds with what was never seen out of the picture.
 	UnseenInTable bool
+	// Discrete draws points with error bars and no lines, for an X that cannot be interpolated.
+	Discrete bool
 }
 
 // Annotation is what stands beside a line.
@@ -71,7 +73,8 @@ func (a Availability) table() [][]string {
 // availabilityDraw is an Availability while it is laid out.
 type availabilityDraw struct {
 	curveDraw
-	notes []string // for the caption; each is said once
+	isJoined bool     // lines and bands connect the points
+	notes    []string // for the caption; each is said once
 }
 
 func (d *availabilityDraw) note(sentence string) {
@@ -88,9 +91,10 @@ func (a Availability) compose(width float64) *sheet {
 		}
 	}
 	d := availabilityDraw{curveDraw: curveDraw{Curve: a.Curve, chart: newChart(a.Title, width, a.Provenance, a.X, a.Y, a.trails())}}
+	d.isJoined = a.X.Categories == nil && !a.Discrete
 	d.key(a.entries())
 	ticks, name := d.sides(a)
-	if a.X.Categories != nil {
+	if !d.isJoined {
 		d.dodge()
 	}
 	if at := d.y.within(a.Y.coordinate(a.Y.Goal)); a.Y.Goal != 0 {
@@ -184,11 +188,11 @@ func (d *availabilityDraw) sides(a Availability) ([]notch, string) {
 // knot is an unavailability at a value of X.
 type knot struct{ x, y float64 }
 
-// runs returns the stretches in which some values of a line have a place. Categories stand alone.
+// runs returns the stretches in which some values of a line have a place. Points that are not joined stand alone.
 func (d *availabilityDraw) runs(i int, value func(k int) float64) [][]knot {
 	var all []knot
 	for k, s := range d.Lines[i].Points {
-		if all = append(all, knot{s.X, value(k)}); d.X.Categories != nil {
+		if all = append(all, knot{s.X, value(k)}); !d.isJoined {
 			all = append(all, knot{})
 		}
 	}
@@ -227,7 +231,7 @@ func (d *availabilityDraw) band(i int, more Annotation) {
 		for _, s := range run {
 			lower, upper = append(lower, knot{s.X, s.Y.High}), append(upper, knot{s.X, cmp.Or(s.Y.Low, s.Y.Value)})
 		}
-		if len(run) > 1 && d.X.Categories == nil {
+		if len(run) > 1 && d.isJoined {
 			d.shade(style, ribbon{course{d.through(i, lower)}, course{d.through(i, upper)}})
 		}
 	}
@@ -241,7 +245,7 @@ func (d *availabilityDraw) band(i int, more Annotation) {
 		case s.y.isOpen():
 			s.y.low, top = d.Y.coordinate(y.High), max(top, d.place(i, s).y-3*arrowLength)
 			d.note(d.Y.openEnds())
-		case !s.isBounded(), d.X.Categories == nil && !(lacks(k-1) && lacks(k+1)):
+		case !s.isBounded(), d.isJoined && !(lacks(k-1) && lacks(k+1)):
 			continue
 		}
 		d.whisker(style, s.y, narrowCap, func(v float64) point { return point{d.place(i, s).x, max(top, d.y.within(v))} })

@@ -59,3 +59,17 @@ func TestUnseenOnlyInTheTable(t *testing.T) {
 		t.Error(listed.table())
 	}
 }
+
+func TestDiscretePointsAreNotJoined(t *testing.T) {
+	style, _, _ := strokes(0)
+	isLine := func(m mark) bool {
+		p, ok := m.(path)
+		return ok && p.stroke == style.colour && len(p.points) > 1 && p.points[len(p.points)-1].x-p.points[0].x > 50
+	}
+	a := yearly(Axis{}, 1, 1e-2, 1e-4)
+	for _, a.Discrete = range []bool{false, true} {
+		if joined := slices.ContainsFunc(a.compose(400).marks, isLine); joined == a.Discrete {
+			t.Errorf("discrete: %t, joined: %t", a.Discrete, joined)
+		}
+	}
+}

@@ -128,6 +128,8 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	lead := slices.MinFunc(lines, goalCrossingFirst)
 	f := plots.Availability{Downtime: "downtime a year"}
 	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
+	// A line would suggest values for the skipped counts.
+	f.Discrete = lead.axis.Places != nil && lead.axis.isCount() && !lead.axis.isConsecutive()
 	if c.unit() != downtimeUnit {
 		f.Y.Label, f.Downtime = "fulfilled work", "unfulfilled a year"
 	}
@@ -224,7 +226,7 @@ func largestAllowance(points []YearPoint) (minutes float64, at YearPoint) {
 
 func (c *Curves) provenance() plots.Provenance {
 	file := experiments.File{Name: c.Scenario}
-	return plots.Provenance{Method: "95 % confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
+	return plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
 }
 
 // plotted returns a line with its downtime as a fraction of the year, and its annotations.

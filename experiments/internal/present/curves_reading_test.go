@@ -68,3 +68,13 @@ func TestCurvesCaption(t *testing.T) {
 		t.Errorf("an abbreviation became %q", got)
 	}
 }
+
+// Two replicas are less available than one, so no line may lead from one to three.
+func TestSkippedCountsAreNotInterpolated(t *testing.T) {
+	for replicas, want := range map[string]bool{"[1, 3, 5]": true, "[1, 2, 3]": false} {
+		c, _ := madeUp(t, curveScenario+"  axes: {systems.db.replicas: "+replicas+"}", nil)
+		if got := c.nines(c.curves(c.Axes[0])).Discrete; got != want {
+			t.Errorf("the figure of %s is discrete: %t", replicas, got)
+		}
+	}
+}
