@@ -20,7 +20,7 @@ func TestAReviewNamesWhatItsAnswersRestOn(t *testing.T) {
 	r.Capacity.Bottleneck.System, r.Capacity.Bottleneck.Tenant = "h", "web"
 	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
 		demandInOrder(t, visible(text), `System "db" loses acknowledged data`, `3 hosts; run "web", "db" and "kv" on each host`,
-			`automatic failover for "db" and "kv"`, `shared cores of "web" on "h"`, "as many cores as the largest")
+			`automatic failover for "db" and "kv"`, "can lose the latest writes", `shared cores of "web" on "h"`, "as many cores as the largest")
 	}
 	demandInOrder(t, visible(r.Page(src)), "-211", "It added downtime")
 

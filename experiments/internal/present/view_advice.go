@@ -192,6 +192,7 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	}
 	if stores != nil {
 		text.Drawbacks = append(text.Drawbacks, v.say("This assumes that you set up replication with automatic failover for {1}; starting more instances is not enough.", v.list(stores)))
+		text.Drawbacks = append(text.Drawbacks, v.Text("With asynchronous replication, a failover can lose the latest writes."))
 	}
 	return text
 }

@@ -58,9 +58,14 @@
   id: second-balancer
   title: Add a second load balancer for ${system}
   against: [balancer, machine]
-  when: balancers = 1 and symptom = balancer or balancers = 1 and shares-machines = true
+  when: balancers = 1 and symptom = balancer and shares-machines = false
   keys: {balancers: 2}
-  caution: Clients must be able to turn to the other one, as with a virtual IP address.
+  caution: Clients must be able to fail over between the load balancers, as with a virtual IP address.
+
+# On shared hosts, the first one may have come with the same remedy.
+- <<: *second-balancer
+  title: Put two load balancers in front of ${system}
+  when: balancers = 1 and shares-machines = true
 
 # Otherwise the loss of a site's balancer takes a DNS failover.
 - <<: *second-balancer
@@ -79,6 +84,7 @@
   against: [machine, zone]
   when: machines > 1 and key(check) = unset and key(deploy) = unset or machines > 1 and key(check) = off
   keys: &check {check: {interval: 2s, timeout: 1s, fall: 3, probe: connect}}
+  caution: The check must take a failed machine out of rotation, at the load balancer or the caller.
 
 # Kubernetes notices a dead node only after node-grace.
 - id: health-check

@@ -73,7 +73,7 @@ func (p *Project) notesOnRestarts(all []workload.Workload) (notes []string) {
 			notes = append(notes, fmt.Sprintf(format, quotedList(names)))
 		}
 	}
-	note("No restart policy brings back %s, not even after a reboot. Include the time for a manual restart in the duration of each fault.",
+	note("No restart policy brings back %s, not even after a reboot. Add `restart: unless-stopped`, or include the time for a manual restart in the duration of each fault.",
 		func(s Service) bool { return !s.restarts(swarm) })
 	note("With on-failure, Docker does not promise to start %s after a reboot. The scenario assumes that it does.",
 		func(s Service) bool { return !swarm && s.Restart.Policy == "on-failure" })
