@@ -86,16 +86,13 @@ func (p *Page) ListCategory(c Catalog, name string) bool {
 func (p *Page) listKinds(c Catalog, all []Subject, chosen ...string) {
 	for _, kind := range chosen {
 		subjects := ofKind(kind, all)
-		rarelyNeeded := kind == "formula" || kind == "figure"
-		switch {
-		case kind == "fault":
+		switch kind {
+		case "fault":
 			for _, g := range grouped(subjects, func(s Subject) string { return faultHeading(c.Registry.Fault(s.Name)) }) {
 				p.list(g.name, g.subjects)
 			}
-		case kind == "measure":
+		case "measure":
 			p.listMeasures(c, subjects)
-		case rarelyNeeded && len(chosen) > 1:
-			p.names(kind+"s", subjects)
 		default:
 			p.list(kind+"s", subjects)
 		}
@@ -114,20 +111,17 @@ func faultHeading(f *experiments.FaultKind) string {
 	return "faults of machines"
 }
 
-// listMeasures prints the common measures, and the names of the others beside the kinds
-// that have them.
+// listMeasures prints the common measures, and then the others under the kinds of systems that have them.
 func (p *Page) listMeasures(c Catalog, measures []Subject) {
-	var rows []table.Row
-	for _, g := range grouped(measures, func(s Subject) string {
-		return strings.Join(c.owners(func(m *experiments.Measure) bool { return m.Name == s.Name }), ", ")
-	}) {
-		if g.name == "" {
-			p.list("measures", g.subjects)
-			continue
+	heading := func(s Subject) string {
+		if owners := c.owners(func(m *experiments.Measure) bool { return m.Name == s.Name }); len(owners) > 0 {
+			return p.Wrap("measures of "+strings.Join(owners, ", "), p.Style.Columns())
 		}
-		rows = append(rows, table.Row{"", "of " + g.name + ": " + namesOf(g.subjects)})
+		return "measures"
 	}
-	p.section("measures of some systems only", rows)
+	for _, g := range grouped(measures, heading) {
+		p.list(g.name, g.subjects)
+	}
 }
 
 // list prints each name once, with its summary. Subjects that share a name share a row.
