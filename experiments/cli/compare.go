@@ -27,7 +27,7 @@ difference, but there are too few runs for the statistical test to confirm it.
 A and B are results folders. Write DIR:VARIANT to select one variant or
 configuration of a folder. Runs with the same seed have the same random delays and
 faults, so they are compared in pairs, which detects a difference with fewer runs.
-The scenario's primary measure (measure.primary) is tested on its own. All other measures are
+The scenario's primary measure (study.primary) is tested on its own. All other measures are
 corrected for multiple comparisons.
 
 For two folders written by sweep --year, compare the minutes of downtime per year.`,

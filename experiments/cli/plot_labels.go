@@ -26,7 +26,7 @@ type labelFlags struct {
 }
 
 func (l *labelFlags) declare(flags *pflag.FlagSet) {
-	flags.Var(countFlag(&l.number), "figure", "draw only this figure (the number at the start of its file name)")
+	flags.Var(countFlag(&l.number), "figure", "draw only this figure (counted from 1, in the order in which plot lists them)")
 	flags.Var(textFlag(&l.title, "TEXT", "", "a title"), "title", "the title above the figure, or none")
 	flags.Var(textFlag(&l.X, "TEXT", "", "a label"), "x-label", "the label of the x axis")
 	y := namesFlag(&l.Y)

@@ -32,7 +32,7 @@ func (d *decoder) sites(s *experiments.Scenario, n *document.Node) {
 	}
 	plain := slices.DeleteFunc(slices.Clone(entries), func(e document.Entry) bool { return isZone(e.Value) })
 	if entries = d.flatten(s, entries); len(entries) > racksMax {
-		d.Errorf(n, "the zones have too many sites: at most %d in total", racksMax)
+		d.Errorf(n, "the regions have too many sites: at most %d in total", racksMax)
 		entries = nil
 	}
 	for _, entry := range entries {

@@ -34,9 +34,9 @@ func Parts() []Part {
 		{"scenario", "a file of its own", "A scenario is one YAML file. It describes the sites, the systems that run there, the workloads that call them, the faults, what is measured, and the expected results.",
 			"title: Three machines", new(parts).Params()},
 		{"conclusion", "the scenario", "A summary of the result, in a sentence or two, which is printed first. A measure in braces is replaced by its value. If there are variants, write the name of a variant before the measure, as in {abd: " +
-			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure (the main one, set by `measure.primary`) is printed.",
+			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure (the main one, set by `study.primary`) is printed.",
 			`conclusion: "{yield(users)} of the requests succeeded in time."`, nil},
-		{"links", "the scenario", "The network between machines. A link that is written as just a distribution has that one-way latency. The key `A/B` is the link between the sites or zones A and B, in both directions. It may have several paths, in order of " +
+		{"links", "the scenario", "The network between machines. A link that is written as just a distribution has that one-way latency. The key `A/B` is the link between the sites or regions A and B, in both directions. It may have several paths, in order of " +
 			"preference, as in `A/B: {paths: {north: 1ms, south: 3ms}}`. By default, latencies vary at random. With a constant latency no message would overtake another, which would hide many consistency bugs.",
 			`links: {default: "lognormal(5ms, 0.4)", local: 1ms, A/B: {latency: 40ms, loss: 1%}}`,
 			append(d.linksTable(s, new(regions)), d.linkTable(new(network.Link))...)},
@@ -110,7 +110,7 @@ func (p *parts) Params() []param.Param {
 		{Name: "title", Value: param.Node(&p.title, "text"), Doc: "a one-line title, shown in lists of scenarios"},
 		{Name: "lesson", Value: param.Node(&p.lesson, "text"), Doc: "what the scenario teaches"},
 		{Name: "conclusion", Value: param.Node(&p.conclusion, "text"), Doc: "a summary of the result in a sentence or two, with values from the run; see `conclusion`"},
-		{Name: "sites", Value: param.Node(&p.sites, "map"), Doc: "sites, each with the number of machines that every system has there. A map instead of the number defines a zone, which is a group of sites: {east: {a: 3, b: 3}} has two sites, and {east: {racks: 10, machines: 40}} has the sites east1 to east10"},
+		{Name: "sites", Value: param.Node(&p.sites, "map"), Doc: "sites, each with the number of machines that every system has there. A map instead of the number defines a region, which is a group of sites: {east: {a: 3, b: 3}} has two sites, and {east: {racks: 10, machines: 40}} has the sites east1 to east10"},
 		{Name: "links", Value: param.Node(&p.links, "map"), Doc: "the network; see `links`"},
 		{Name: "clocks", Value: param.Node(&p.clocks, "map"), Doc: "the clock skew and drift of the machines; see `clocks`"},
 		{Name: "systems", Value: param.Node(&p.systems, "map"), Needed: true, Doc: "systems, with names that you choose: {store: {kind: register}}; nines list shows the kinds. With `like`, a system inherits all values that it does not set from another: {cart: {like: catalog, threads: 5}}. Maps such as `calls` are merged, and the value ~ removes a key. With `on`, a system runs on the machines of a system defined earlier, one process on each: {cache: {kind: cache, on: web}}. Processes on one machine share its cores, clock and network card, and crash together. With `supervisor`, killed processes are restarted: see nines explain supervisor"},

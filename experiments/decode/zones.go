@@ -39,7 +39,7 @@ func (d *decoder) zone(s *experiments.Scenario, entry document.Entry) (sites []d
 		}
 	}
 	if len(entry.Value.Entries) == 0 {
-		d.Errorf(entry.Value, "a zone needs sites, as in {a: 3, b: 3}, or racks, as in {racks: 2, machines: 3}")
+		d.Errorf(entry.Value, "a region needs sites, as in {a: 3, b: 3}, or racks, as in {racks: 2, machines: 3}")
 	}
 	z := experiments.Zone{Name: entry.Key.Text}
 	for _, site := range sites {
@@ -61,7 +61,7 @@ func (d *decoder) flatten(s *experiments.Scenario, entries []document.Entry) (si
 		}
 		for _, site := range own {
 			if seen[site.Key.Text] {
-				d.Errorf(site.Key, "there are two sites or zones called %q", site.Key.Text)
+				d.Errorf(site.Key, "there are two sites or regions called %q", site.Key.Text)
 			} else if seen[site.Key.Text] = true; site.Value != entry.Value || len(own) == 1 && !isZone(entry.Value) {
 				sites = append(sites, site)
 			}
@@ -86,7 +86,7 @@ func (d *decoder) capacityTable(s *experiments.Scenario) []param.Param {
 	return []param.Param{
 		{Name: "card", Value: speed(&c.Card), Idle: idle, Doc: "the bandwidth of each machine's network card for bulk transfers, in each direction. The clients of a workload have no such limit. Default: 1250MB/s, which is 10 Gbit/s"},
 		{Name: "uplink", Value: speed(&c.Uplink), Idle: apart, Doc: "the bandwidth of each site's uplink for bulk transfers, in each direction; default: no limit"},
-		{Name: "uplinks", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplink bandwidth of individual sites and zones, as in {rack3: 125MB/s, east: 5GB/s}; default for a zone: no limit"},
+		{Name: "uplinks", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplink bandwidth of individual sites and regions, as in {rack3: 125MB/s, east: 5GB/s}; default for a region: no limit"},
 		{Name: "core", Value: speed(&c.Core), Idle: apart, Doc: "the total bandwidth of the core network, shared by all bulk transfers between sites; default: no limit"},
 	}
 }

@@ -170,14 +170,14 @@ func (a *answer) changed() {
 		return
 	}
 	if a.result.File.Changed[0].Path == "" {
-		a.wrapped("This is not the original lesson. These results differ from it:")
+		a.wrapped("This is not the original lesson. Some results differ from it:")
 		return
 	}
 	var changes []string
 	for _, change := range a.result.File.Changed {
 		changes = append(changes, change.String())
 	}
-	a.wrapped("This is not the original lesson (" + words.Some(changes, namedMax) + "). These results differ from it:")
+	a.wrapped("This is not the original lesson (" + words.Some(changes, namedMax) + "). Some results differ from it:")
 }
 
 // closing says where the page is, how to repeat the runs, and by what to know that they

@@ -76,7 +76,7 @@ func (a *answer) contrast(variants []run.Variant) {
 			}
 		}
 	}
-	a.timeline(first, "availability of "+strconv.Quote(load)+", first run of each variant", tracks)
+	a.timeline(first, "availability of "+strconv.Quote(load)+", run 0 of each variant", tracks)
 }
 
 // againMax is how many events a run may have to be made again to be drawn: a

@@ -128,6 +128,8 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 		return "Some measured durations are unfinished when the run ends. A longer run or measure.drain may decide it."
 	case x.Relation == "=" && x.Tolerance == 0 && !m.Expression.Unit().Repeats():
 		return "No number of runs can prove an exact value. Use an inequality or add a tolerance."
+	case m.Interval.Low <= 0 && math.IsInf(m.Interval.High, 1):
+		return "The runs are too few for a confidence interval. More --replications may decide it."
 	}
 	return "The 95% CI includes the threshold. More --replications may decide it."
 }

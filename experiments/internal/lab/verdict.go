@@ -29,6 +29,7 @@ var noValue = regexp.MustCompile(`\bnil\b`)
 
 func verdictOf(rule string, q experiments.Quantity, seen *experiments.Observation) Verdict {
 	v := Verdict{Rule: rule, Status: "undecided", At: instantOf(seen.End), Reason: Translated(q.Reason)}
+	v.Reason.English = judge.MarkOperations(judge.DisplayReason(v.Reason.English))
 	v.Reason.Chinese = noValue.ReplaceAllString(v.Reason.Chinese, "空值")
 	switch judge.Examine(experiments.Expectation{}, q).Never() {
 	case judge.Met:
@@ -87,6 +88,7 @@ func tell(op *history.Op, seen *experiments.Observation) Operation {
 		told.Outcome = "ok"
 	case op.Outcome == ask.Fail:
 		told.Outcome, told.Reason = "refused", Translated(op.Reason)
+		told.Reason.English = judge.DisplayReason(told.Reason.English)
 	default:
 		told.Reason = Translated(op.Reason)
 	}

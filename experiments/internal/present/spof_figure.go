@@ -31,7 +31,7 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roundedDuration(w.Horizon) + " after the loss, %", High: 100},
 		Caption: fmt.Sprintf("The worst %d of %d failures, each compared with a fault-free run of the same requests. Losing all machines of a system at once does not count as a single point of failure.",
 			len(shown), len(w.Losses)),
-		Provenance: plots.Provenance{Method: "95 % confidence intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
+		Provenance: plots.Provenance{Method: "95% confidence intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
 	}
 	if len(w.Baselines) > 0 {
 		f.Caption += " Each bar shows the worst-affected workload."

@@ -189,7 +189,7 @@ var unitWords = map[experiments.Unit]struct{ result, pooling string }{
 	experiments.Judgement: {"a verdict for each run: no violation found, violated, or undecided", ""},
 }
 
-const ofSums = "It is a ratio of two totals. For several runs, each total is summed over the runs before dividing."
+const ofSums = "Several runs are averaged. If the measure is per request or per unit of time, each run is weighted by its requests or its time."
 
 // topic is a help text about a concept or command, as opposed to an entry of the registry.
 type topic struct{ name, sentence, text string }

@@ -46,7 +46,7 @@ func (y *AllYears) Figure() figures.Drawn {
 		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. The bound of the total includes failures " +
 			"too rare to appear in the trials. Overlapping faults count only the extra downtime of the overlap.",
 		Provenance: plots.Provenance{
-			Method: fmt.Sprintf("%s trials; 95 %% confidence intervals: %s", words.Grouped(best.Episodes), best.Method),
+			Method: fmt.Sprintf("%s trials; 95%% confidence intervals: %s", words.Grouped(best.Episodes), best.Method),
 			Seed:   uint64(y.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", y.Hash),
 		},
 	}

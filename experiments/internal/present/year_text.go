@@ -134,7 +134,7 @@ func (y OneYear) verdict(bad year.Estimate, met, missed bool) string {
 	canBeMet := !y.Interrupted && !y.Unmodelled() && y.NoAllClear == ""
 	onlyAllowanceExceeds := !met && bad.High < y.Budget
 	if canBeMet && onlyAllowanceExceeds {
-		return "met if no collapse"
+		return "met if no unobserved failure"
 	}
 	return goalWord(y.Goal, met, missed)
 }

@@ -44,7 +44,7 @@ func (o *options) Params() []param.Param {
 	copied := param.Unless(func() bool { return o.erasure == nil || o.erasure.share < 1 }, "all files are erasure-coded")
 	random := param.Unless(func() bool { return o.Text == "" }, "`text` is set, which provides the only file and determines its size")
 	return append([]param.Param{
-		{Name: "machines", Synonyms: []param.Synonym{{Name: "datanodes"}}, Value: param.Places(&o.Replicas), Doc: "DataNodes, by site or zone; default: all machines of all sites"},
+		{Name: "machines", Synonyms: []param.Synonym{{Name: "datanodes"}}, Value: param.Places(&o.Replicas), Doc: "DataNodes, by site or region; default: all machines of all sites"},
 		{Name: "disks", Value: param.Int(&o.disks, 1, disksMax), Default: "1", Doc: "disks of each DataNode"},
 		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Default: "100MB/s", Doc: "sequential speed of one disk, which all its reads and writes share"},
 		{Name: "capacity", Value: param.Size(&o.Capacity), Doc: "capacity of one disk, such as 8TB; a full DataNode gets no more blocks; default: no limit"},

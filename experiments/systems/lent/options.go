@@ -47,7 +47,7 @@ const (
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
-		{Name: "machines", Synonyms: []param.Synonym{{Name: "devices"}}, Value: param.Places(&o.Replicas), Doc: "storage devices, by site or zone; default: all machines of all sites"},
+		{Name: "machines", Synonyms: []param.Synonym{{Name: "devices"}}, Value: param.Places(&o.Replicas), Doc: "storage devices, by site or region; default: all machines of all sites"},
 		{Name: "broker", Value: param.Places(&o.broker), Doc: "where the broker runs, as in `{B: 1}`, on a machine in addition to the devices. By default it is at the first site"},
 		{Name: "files", Value: param.Int(&o.Files, 0, piecesMax), Default: "100",
 			Doc: "number of files that exist when the run begins; workloads address them as keys 0, 1, 2 and so on"},

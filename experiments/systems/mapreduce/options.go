@@ -33,7 +33,7 @@ const (
 func (o *options) Params() []param.Param {
 	return append(append([]param.Param{
 		{Name: "machines", Synonyms: []param.Synonym{{Name: "workers"}}, Value: param.Places(&o.Replicas),
-			Doc: "workers, by site or zone; default: one on each machine that `on` selects, or else all machines of all sites"},
+			Doc: "workers, by site or region; default: one on each machine that `on` selects, or else all machines of all sites"},
 		{Name: "master", Value: param.Place(&o.master), Doc: "the site of the master, which runs on a machine in addition to the workers; default: the first site"},
 		{Name: "reads", Value: param.System(&o.reads), Doc: "the `hdfs` system from which jobs read their input and to which they write their output; required"},
 	}, o.jobParams()...), o.clusterParams()...)

@@ -210,7 +210,7 @@ var minor = []entry{
 		text:   "The search ignores the {fault|faults} {few-names}.",
 		remedy: "To include faults, name one in the goal, as in 'yield(LOAD, during {1}) >= 99%'.",
 	},
-	{code: PinnedClients, direction: Pessimistic, text: "The clients of these workloads are pinned to one machine and do not fail over: {few-names}."},
+	{code: PinnedClients, direction: Pessimistic, text: "The clients of these workloads are pinned to their own site and do not fail over: {few-names}."},
 	{code: ScriptsLeftOut, text: "Scripted workloads are ignored: {few-names}."},
 	{code: FloodsLeftOut, direction: Optimistic, text: "Floods are ignored: {few-names}."},
 	{code: ConstantLoad, text: "These workloads are held constant, without surges and at the peak of any load curve: {few-names}."},

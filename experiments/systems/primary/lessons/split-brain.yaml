@@ -83,8 +83,8 @@ labels:
     no-lease: Fencing only
     no-fencing: No fencing
     async: Asynchronous standbys
-    zombie: Frozen, no lease
-    zombie-leased: Frozen, with a lease
+    zombie: Paused primary, no lease
+    zombie-leased: Paused primary, lease
   load: {left: users at A, right: users at B}
   faults: {cut: partition, freeze: frozen primary}
 question:
