@@ -176,7 +176,11 @@ func (d *availabilityDraw) sides(a Availability) ([]notch, string) {
 		d.paragraph(headed, line)
 	}
 	f := frame{margin + labelsWidth(nines) + 6, d.page.y + 3, d.right() - labelsWidth(times) - 6, d.page.y + curveHeight + 60}
-	d.frame, d.x, d.y = f, scale{xLow, xHigh, f.left + panelPadding, f.right - panelPadding}, scale{low, high, f.bottom - panelPadding, f.top + panelPadding}
+	inset := float64(panelPadding)
+	if a.Discrete { // the outer points are shifted apart, and their references are dashes to both sides
+		inset *= 3
+	}
+	d.frame, d.x, d.y = f, scale{xLow, xHigh, f.left + inset, f.right - inset}, scale{low, high, f.bottom - panelPadding, f.top + panelPadding}
 	d.rows(f, notches(nines, d.y))
 	d.add(path{points: []point{{f.right, f.top}, {f.right, f.bottom}}, stroke: edge, width: 0.7})
 	for _, n := range notches(times, d.y) {
