@@ -45,7 +45,7 @@ var machines = []Function{
 
 const (
 	nfdSource = "Chen, Toueg and Aguilera 2002, NFD-S"
-	nfdDoc    = "A false suspicion (a mistake, in the paper) is a period in which the detector suspects a machine that is up. NFD-S assumes synchronised clocks, and suspects a machine when a heartbeat has not arrived `margin` after it was due to be sent. Heartbeat delays are exponential."
+	nfdDoc    = "A false suspicion (a \"mistake\" in Chen, Toueg and Aguilera, 2002) is a period in which the detector suspects a machine that is up. NFD-S assumes synchronised clocks, and suspects a machine when a heartbeat has not arrived `margin` after it was due to be sent. Heartbeat delays are exponential."
 )
 
 // atLeast is the upper tail of a binomial distribution.

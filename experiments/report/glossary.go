@@ -27,7 +27,7 @@ func (a *answer) withGlossary(output string) string {
 	if a.glossary.measures == nil {
 		return output
 	}
-	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(), a.nameDefinitions(output))
+	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(output), a.nameDefinitions(output))
 	const promptLines = 1
 	free := screen - strings.Count(output, "\n")
 	scrolls := free+promptLines < 0
@@ -74,8 +74,8 @@ var averaged = []string{
 	"adaptive-limit", "backlog", "connections", "divergent", "doubtful", "number", "pieces", "queue", "readable", "under-replicated",
 }
 
-// measureDefinitions defines the measures that the fixed legend does not, and the events that they count.
-func (a *answer) measureDefinitions() (definitions []string) {
+// measureDefinitions defines the measures that the fixed legend does not, their arguments, and the events that they count.
+func (a *answer) measureDefinitions(output string) (definitions []string) {
 	define := func(term, english, suffix string) {
 		meaning := a.language.Text(english)
 		isInLanguage := meaning != english || a.language.Tag() == English{}.Tag()
@@ -94,6 +94,11 @@ func (a *answer) measureDefinitions() (definitions []string) {
 				suffix = " " + a.language.Text("(mean)")
 			}
 			define(name, e.Label(), suffix)
+		}
+		for _, arg := range e.Measure.Args {
+			if strings.Contains(output, " "+arg.Name+"=") { // as in the heading of a column
+				define(arg.Name, arg.Doc, "")
+			}
 		}
 		if e.Event != nil {
 			summary, _, _ := strings.Cut(e.Event.Doc, ". ")

@@ -32,3 +32,9 @@ func TestAReviewNamesWhatItsAnswersRestOn(t *testing.T) {
 		t.Errorf("not translated: %s", text)
 	}
 }
+
+func TestAPartialEstimateIsNotCalledTheDowntime(t *testing.T) {
+	r, _ := shopReview(t)
+	r.Missed, r.BadMinutes.High = false, 100*r.BadMinutes.Value
+	demandInOrder(t, visible([]byte(onScreen(r))), "Availability is only known to be", "simulated so far")
+}

@@ -163,6 +163,9 @@ func (v yearView) numbers() []layout.Number {
 func (v yearView) numbersInWords() string {
 	share := v.withInterval(v.availability(v.year.Result))
 	down, _ := v.downtime(v.year.BadMinutes)
+	if isFarBelowUpperBound(v.year.Result) && v.year.BadMinutes.Value > 0 {
+		return v.say("Availability is only known to be {1}. The failures simulated so far cause {2} minutes of downtime a year.", share, down)
+	}
 	if v.year.Goal == 0 {
 		return v.say("Availability is {1}: {2} minutes of downtime a year.", share, down)
 	}

@@ -110,7 +110,7 @@ func (e *Endpoint) divideAmongMessages() bool {
 	var calls []Call
 	for i := 0; i < len(e.Calls); {
 		c, mean := e.Calls[i], 0.0
-		for ; i < len(e.Calls) && e.Calls[i].site == c.site; i++ { // a count that varies with the batch
+		for ; i < len(e.Calls) && e.Calls[i].site == c.site; i++ { // one call site, whose count varies with the batch
 			mean += float64(e.Calls[i].Times) * e.Calls[i].Chance / batch
 		}
 		calls = append(calls, c.withMean(mean/c.Chance)...)

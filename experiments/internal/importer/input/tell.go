@@ -76,7 +76,7 @@ func (s *search) tracePaths() (paths []string) {
 		}
 	}
 	for _, name := range s.traces {
-		_, err := s.volume.find(path.Dir(name))
+		_, err := s.volume.find(path.Dir(name)) // fails outside the paths that the user gave
 		isTraceDirectory := err == nil && !mixed[path.Dir(name)]
 		if isTraceDirectory && len(s.traces) > tracesMax {
 			name = path.Dir(name)

@@ -1,6 +1,6 @@
 title: Cassandra
 version: "4.1"
-about: One table. Sites are racks of one datacenter; if `copies-at` is set, each site is a datacenter.
+about: One table. Sites are racks of one datacenter; if `copies-at` (the replication factor per site) is set, each site is a datacenter.
 measured: No. The values are from its source and documentation.
 example: "{kind: cassandra, replicas: 6, settings: {consistency: QUORUM}}"
 sections: [replication, datastax-java-driver]
