@@ -117,7 +117,8 @@ export class SceneView {
       const { sites, state } = links[i];
       const ends = sites.join(" ⇄ ");
       node.title = `${sites[0]} ⇄ ${sites[1] ?? say("others")}`;
-      setText(node, { whole: say("whole", ends), cut: say("cut", ends), partial: say("partial", ends) }[state]);
+      const whole = sites.length === 1 ? `${say("isolate")} ${ends}` : say("whole", ends);
+      setText(node, { whole, cut: say("cut", ends), partial: say("partial", ends) }[state]);
       node.classList.toggle("troubled", state !== "whole");
       node.onclick = () => this.act({ do: state === "whole" ? "cut" : "heal", sites });
     });
