@@ -242,7 +242,7 @@ func (e *Endpoint) next() []*Endpoint {
 }
 
 // breakCycles makes the graph acyclic by depth-first search. A call that would close a cycle is redirected to a
-// copy of its target that makes no calls.
+// copy of its target that makes no calls, or dropped if the target is a topic.
 func (in *inference) breakCycles() {
 	const open, done = 1, 2 // on the search path, and fully explored
 	state, copies := map[*Endpoint]int{}, map[*Endpoint]*Endpoint{}
