@@ -47,14 +47,13 @@ func (d design) withRatesFor(changed design) (_ design, err error) {
 	return design{file.Variants[0], file, d.registry}, nil
 }
 
-// withBalancerRates lets a new, lone load balancer crash as often as the machines behind it.
-// A target such as each(host) does not include it, so it would be a single point of failure
-// that costs nothing.
+// withBalancerRates lets a system's first load balancers crash as often as the machines behind them.
+// A target such as each(host) does not include them, so their failures would cost nothing.
 func (d design) withBalancerRates(changed design) (_ design, err error) {
 	for _, p := range d.Systems {
 		balancer := p.Name + "." + judge.BalancerRole
 		isNew := d.size(balancer) == 0 && changed.size(balancer) > 0
-		if !isNew || !slices.Contains(rates.Missing(changed.Scenario).LoneBalancers, balancer) {
+		if !isNew || !slices.Contains(rates.Missing(changed.Scenario).Machines, balancer) {
 			continue
 		}
 		tree := changed.tree()
