@@ -132,9 +132,8 @@ func (c column) headings(oneFault bool) (head, sub string) {
 func withoutDefaults(e experiments.Expression, list string) string {
 	texts := strings.Split(list, ", ")
 	for _, arg := range e.Measure.Args {
-		isThreshold := arg.Default != "" && (arg.Type == experiments.ArgSpan || arg.Type == experiments.ArgCount)
 		switch i := slices.Index(texts, e.Args[arg.Name]); {
-		case !isThreshold || i < 0:
+		case !isThreshold(arg) || i < 0:
 		case texts[i] == arg.Default:
 			texts = slices.Delete(texts, i, i+1)
 		default:
@@ -142,6 +141,11 @@ func withoutDefaults(e experiments.Expression, list string) string {
 		}
 	}
 	return strings.Join(texts, ", ")
+}
+
+// isThreshold tells whether an argument is a duration or a count that has a default.
+func isThreshold(arg experiments.Arg) bool {
+	return arg.Default != "" && (arg.Type == experiments.ArgSpan || arg.Type == experiments.ArgCount)
 }
 
 // width is what the column takes in the table.

@@ -27,7 +27,7 @@ func (a *answer) withGlossary(output string) string {
 	if a.glossary.measures == nil {
 		return output
 	}
-	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(output), a.nameDefinitions(output))
+	definitions := slices.Concat(a.symbolDefinitions(), a.measureDefinitions(), a.nameDefinitions(output))
 	const promptLines = 1
 	free := screen - strings.Count(output, "\n")
 	scrolls := free+promptLines < 0
@@ -75,7 +75,7 @@ var averaged = []string{
 }
 
 // measureDefinitions defines the measures that the fixed legend does not, their arguments, and the events that they count.
-func (a *answer) measureDefinitions(output string) (definitions []string) {
+func (a *answer) measureDefinitions() (definitions []string) {
 	define := func(term, english, suffix string) {
 		meaning := a.language.Text(english)
 		isInLanguage := meaning != english || a.language.Tag() == English{}.Tag()
@@ -96,7 +96,7 @@ func (a *answer) measureDefinitions(output string) (definitions []string) {
 			define(name, e.Label(), suffix)
 		}
 		for _, arg := range e.Measure.Args {
-			if strings.Contains(output, " "+arg.Name+"=") { // as in the heading of a column
+			if value := e.Args[arg.Name]; isThreshold(arg) && value != "" && value != arg.Default { // the heading names it
 				define(arg.Name, arg.Doc, "")
 			}
 		}

@@ -80,7 +80,7 @@ func (v curve) where(is func(YearPoint) bool) string {
 		}
 		parts = append(parts, part)
 	}
-	return few(parts, partsMax)
+	return listUpTo(parts, partsMax)
 }
 
 // quotedOr returns the name of a line in quotes. A study with a single line gives it no name.
@@ -89,14 +89,6 @@ func quotedOr(name, unnamed string) string {
 		return unnamed
 	}
 	return strconv.Quote(name)
-}
-
-// few joins up to most names, and counts the rest.
-func few(names []string, most int) string {
-	if len(names) > most {
-		return words.Some(names, most)
-	}
-	return words.List(names, "and")
 }
 
 // answer says where a line reaches its goal, and how sure that is.

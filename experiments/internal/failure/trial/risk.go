@@ -95,7 +95,7 @@ func (s *Stage) remarkOnSpared(w *experiments.World) {
 			return s.counts(&f) && !modes.IsRescue(&f) && rates.MayAim(w, f, p.Name)
 		}) {
 			spared = append(spared, p.Name)
-		} else if balancer := p.Name + ".balancer"; slices.Contains(loneBalancers, balancer) {
+		} else if balancer := p.Name + "." + judge.BalancerRole; slices.Contains(loneBalancers, balancer) {
 			spared = append(spared, balancer)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -44,7 +45,7 @@ func Missing(s *experiments.Scenario) Gaps {
 		} else if own := v.machinesOf(p.Name); own != nil && p.On == "" && !slices.ContainsFunc(own, v.hasRate) {
 			g.Systems = append(g.Systems, p.Name)
 		}
-		if balancer := p.Name + ".balancer"; slices.Contains(g.Machines, balancer) && len(v.machinesOf(balancer)) == 1 {
+		if balancer := p.Name + "." + judge.BalancerRole; slices.Contains(g.Machines, balancer) && len(v.machinesOf(balancer)) == 1 {
 			g.LoneBalancers = append(g.LoneBalancers, balancer)
 		}
 	}
