@@ -26,7 +26,7 @@ func Example() {
 		fmt.Println(t.Operation, t.Who, t.When, t.What)
 	}
 	// Output:
-	// history.edn violated: read 1 returned nil although write 0 of value 7 had ended before it began
+	// history.edn violated: read #1 returned nil although write #0 of value 7 had ended before it began
 	// 0 process 0 lines 2 to 3 writes 7 to the register: done
 	// 1 process 1 lines 4 to 5 reads the register → nil
 }

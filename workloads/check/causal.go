@@ -79,12 +79,12 @@ func brokenChain(check string, chain []*history.Op) Verdict {
 	newer := chain[slices.IndexFunc(chain, func(op *history.Op) bool {
 		return op.Verb == ask.Write && op.Key == read.Key && op.Arg != read.Result
 	})]
-	story := because("a client sent write %v", chain[0].ID)
+	story := because("a client sent write #%v", chain[0].ID)
 	for _, op := range chain[1:] {
 		if op.Verb == ask.Read && op != read {
-			story = because("%s; a client saw that in read %v", story, op.ID)
+			story = because("%s; a client saw that in read #%v", story, op.ID)
 		} else {
-			story = because("%s and then sent %v %v", story, op.Verb, op.ID)
+			story = because("%s and then sent %v #%v", story, op.Verb, op.ID)
 		}
 	}
 	v := violation(check, because("%s although it depends on the newer %s: %s", returned(read), name(newer), story), chain...)

@@ -26,7 +26,7 @@ func Example() {
 	`)
 	fmt.Println(check.Linearizable(h, 0))
 	// Output:
-	// linearizable: violated on key 1: read 3 returned 7 although write 1 of value 8 had been acknowledged before it began, and write 0 of value 7 had ended before that write began
+	// linearizable: violated on key 1: read #3 returned 7 although write #1 of value 8 had been acknowledged before it began, and write #0 of value 7 had ended before that write began
 	//   0  left/0   1s..1.1s  write k1 7  -> ok
 	//   1  right/0  2s..2.1s  write k1 8  -> ok
 	//   3  left/0   3s..3.1s  read k1     -> 7
@@ -82,7 +82,7 @@ func ExampleReadYourWrites() {
 	`)
 	fmt.Println(check.ReadYourWrites(h, 0))
 	// Output:
-	// read-your-writes: violated on key 1: read 1 returned nil although the same client had completed write 0 of value 7 before
+	// read-your-writes: violated on key 1: read #1 returned nil although the same client had completed write #0 of value 7 before
 	//   0  a/0  0s..1s  write k1 7  -> ok
 	//   1  a/0  2s..3s  read k1     -> nil
 }
@@ -94,7 +94,7 @@ func ExampleMonotonicReads() {
 		2 b/0  4s..5s  read  k1   -> nil
 	`)
 	fmt.Println(check.MonotonicReads(h, 0).Reason)
-	// Output: read 2 returned nil although the same client had completed read 1 of value 7 before
+	// Output: read #2 returned nil although the same client had completed read #1 of value 7 before
 }
 
 func ExampleMeasureStaleness() {
@@ -123,7 +123,7 @@ func ExampleMonotonicWrites() {
 		3 eve/0  6s..7s  read  k1   -> nil
 	`)
 	fmt.Println(check.MonotonicWrites(h, 0).Reason)
-	// Output: read 3 returned nil although it depends on the newer write 0 of value 7: a client sent write 0 and then sent write 1; a client saw that in read 2 and then sent read 3
+	// Output: read #3 returned nil although it depends on the newer write #0 of value 7: a client sent write #0 and then sent write #1; a client saw that in read #2 and then sent read #3
 }
 
 // Eve sees Bob's answer, but not Ann's question.

@@ -13,7 +13,7 @@ func explain(witness []*history.Op) Reason {
 		list, _ := observed(op)
 		for _, value := range list {
 			if first := firstChange(witness, value); op.Precedes(first) {
-				return because("%v %v found %v before %v %v began, and nothing else can have put it there",
+				return because("%v #%v found %v before %v #%v began, and nothing else can have put it there",
 					op.Verb, op.ID, value, first.Verb, first.ID)
 			}
 		}

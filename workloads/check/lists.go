@@ -47,7 +47,7 @@ func (l *list) linearizable(ops []*history.Op) Verdict {
 	}
 	for i, read := range l.reads {
 		if i > 0 && !slices.Equal(l.reads[i-1].List, read.List[:len(l.reads[i-1].List)]) {
-			reason := because("read %v and read %v contradict each other: neither list is a prefix of the other",
+			reason := because("read #%v and read #%v contradict each other: neither list is a prefix of the other",
 				l.reads[i-1].ID, read.ID)
 			return violation(linearizable, reason, l.reads[i-1], read)
 		}
@@ -55,7 +55,7 @@ func (l *list) linearizable(ops []*history.Op) Verdict {
 	placed, twice := l.place(ops)
 	if twice != nil {
 		longest := l.reads[len(l.reads)-1]
-		reason := because("read %v shows %v twice, but append %v of it took effect once", longest.ID, twice.Arg, twice.ID)
+		reason := because("read #%v shows %v twice, but append #%v of it took effect once", longest.ID, twice.Arg, twice.ID)
 		return violation(linearizable, reason, twice, longest)
 	}
 	return l.outOfPlace(placed)
@@ -139,15 +139,15 @@ func (l *list) misplaced(first, second *history.Op) Verdict {
 	var reason Reason
 	switch {
 	case first.Verb == ask.Read && second.Verb == ask.Read:
-		reason = because("read %v shows less than read %v, which had ended before it began", second.ID, first.ID)
+		reason = because("read #%v shows less than read #%v, which had ended before it began", second.ID, first.ID)
 	case first.Verb == ask.Read:
-		reason = because("read %v shows %v, although it had ended before append %v began", first.ID, second.Arg, second.ID)
+		reason = because("read #%v shows %v, although it had ended before append #%v began", first.ID, second.Arg, second.ID)
 	case second.Verb == ask.Read:
-		reason = because("read %v does not show %v, although append %v had ended before the read began",
+		reason = because("read #%v does not show %v, although append #%v had ended before the read began",
 			second.ID, first.Arg, first.ID)
 	default:
 		longest := l.reads[len(l.reads)-1]
-		reason = because("read %v shows %v and not %v before it, but append %v of value %v had ended before append %v of value %v began",
+		reason = because("read #%v shows %v and not %v before it, but append #%v of value %v had ended before append #%v of value %v began",
 			longest.ID, second.Arg, first.Arg, first.ID, first.Arg, second.ID, second.Arg)
 		return violation(linearizable, reason, first, second, longest)
 	}

@@ -87,7 +87,7 @@ func orphaned(orphans []orphan, ops []*history.Op) Verdict {
 	}
 	for _, o := range orphans {
 		if idle[o.value] == nil {
-			reason := because("%v %v found %v, which nobody wrote", o.op.Verb, o.op.ID, o.value)
+			reason := because("%v #%v found %v, which nobody wrote", o.op.Verb, o.op.ID, o.value)
 			return violation(linearizable, reason, o.op)
 		}
 	}
@@ -96,7 +96,7 @@ func orphaned(orphans []orphan, ops []*history.Op) Verdict {
 	if culprit.Mismatch {
 		answer = "did not find the expected value"
 	}
-	reason := because("%v %v found %v, but %v %v of it %s: it should have had no effect",
+	reason := because("%v #%v found %v, but %v #%v of it %s: it should have had no effect",
 		o.op.Verb, o.op.ID, o.value, culprit.Verb, culprit.ID, answer)
 	return violation(linearizable, reason, o.op, culprit)
 }

@@ -142,15 +142,15 @@ func (p proof) reason() Reason {
 }
 
 func returned(read *history.Op) Reason {
-	return because("read %v returned %v", read.ID, read.Result)
+	return because("read #%v returned %v", read.ID, read.Result)
 }
 
 func name(op *history.Op) Reason {
 	if op.Verb == ask.Read {
-		return because("read %v of value %v", op.ID, op.Result)
+		return because("read #%v of value %v", op.ID, op.Result)
 	}
 	if op.Verb == ask.Delete {
-		return because("delete %v", op.ID)
+		return because("delete #%v", op.ID)
 	}
-	return because("%v %v of value %v", op.Verb, op.ID, op.Arg)
+	return because("%v #%v of value %v", op.Verb, op.ID, op.Arg)
 }

@@ -20,7 +20,7 @@ func TestReasonsNameAttempts(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := check.Linearizable(h, 0)
-	if reason := v.Reason.String(); !strings.Contains(reason, "read 9.2 returned 1 although write 7.1 of") {
+	if reason := v.Reason.String(); !strings.Contains(reason, "read #9.2 returned 1 although write #7.1 of") {
 		t.Errorf("%v: %s", v.Status, reason)
 	}
 }

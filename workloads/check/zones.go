@@ -40,7 +40,7 @@ func (r *register) linearizable(ops []*history.Op) Verdict {
 func (c *cluster) readBeforeWrite() (Verdict, bool) {
 	for _, read := range c.reads {
 		if read.Return < c.write.Invoke {
-			reason := because("read %v returned %v before write %v of value %v began",
+			reason := because("read #%v returned %v before write #%v of value %v began",
 				read.ID, read.Result, c.write.ID, c.write.Arg)
 			return violation(linearizable, reason, c.write, read), true
 		}

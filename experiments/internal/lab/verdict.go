@@ -29,7 +29,7 @@ var noValue = regexp.MustCompile(`\bnil\b`)
 
 func verdictOf(rule string, q experiments.Quantity, seen *experiments.Observation) Verdict {
 	v := Verdict{Rule: rule, Status: "undecided", At: instantOf(seen.End), Reason: Translated(q.Reason)}
-	v.Reason.English = judge.MarkOperations(judge.DisplayReason(v.Reason.English))
+	v.Reason.English = judge.DisplayReason(v.Reason.English)
 	v.Reason.Chinese = noValue.ReplaceAllString(v.Reason.Chinese, "空值")
 	switch judge.Examine(experiments.Expectation{}, q).Never() {
 	case judge.Met:

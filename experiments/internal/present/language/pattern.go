@@ -40,7 +40,7 @@ func placeholderType(place string) string { return strings.Trim(place, "{}012345
 
 // The building blocks of verbatimTypes.
 const (
-	number = `[-+−<>≤≥]?(?:\d+(?:[,.]\d+)*(?:e[-+]?\d+)?(?: ?(?:%|[nµum]?s|min|[mhdy]|[kMGT]?i?B(?:/s)?|/s))?)+`
+	number = `[-+−<>≤≥#]?(?:\d+(?:[,.]\d+)*(?:e[-+]?\d+)?(?: ?(?:%|[nµum]?s|min|[mhdy]|[kMGT]?i?B(?:/s)?|/s))?)+`
 	bare   = `[\pL\pN_](?:[\pL\pN_.+=/%#-]*[\pL\pN_%])?`
 	quoted = `"[^"]+"`
 	name   = `(?:` + bare + `|` + quoted + `)`

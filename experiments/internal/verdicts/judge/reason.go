@@ -23,9 +23,3 @@ var failedWorkload = regexp.MustCompile(`operations of ([^\s"]+) failed$`)
 func DisplayReason(reason string) string {
 	return failedWorkload.ReplaceAllString(displayedReasons.Replace(reason), `requests from "$1" failed`)
 }
-
-// operationNumber matches the number of an operation in a reason, where it could be mistaken for a value.
-var operationNumber = regexp.MustCompile(`\b(read|write|append) (\d+ (?:returned|shows|of value))`)
-
-// MarkOperations puts # before the numbers of operations in a reason. Translate the reason first.
-func MarkOperations(reason string) string { return operationNumber.ReplaceAllString(reason, "$1 #$2") }

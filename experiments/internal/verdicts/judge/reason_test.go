@@ -15,10 +15,3 @@ func TestDisplayReason(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
-
-func TestMarkOperations(t *testing.T) {
-	got := judge.MarkOperations("read 15 returned 5 before write 5 of value 5 began")
-	if want := "read #15 returned 5 before write #5 of value 5 began"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
