@@ -318,9 +318,23 @@ func (d *availabilityDraw) estimates(i int, more Annotation) {
 		at := d.at(i, knot{x, d.Y.Goal})
 		if k := slices.IndexFunc(d.Lines[i].Points, func(s Sample) bool { return s.X == x && s.Y.Value > 0 }); k >= 0 {
 			at = d.place(i, d.spots[i][k])
+		} else { // below a marker, this line to the axis would look like an error bar
+			d.add(path{points: []point{{at.x, at.y + ringRadius}, {at.x, d.frame.bottom}}, stroke: style.colour, width: 0.5})
 		}
-		d.add(path{points: placed(shapes[0], at, 6), stroke: style.colour, width: 1},
-			path{points: []point{{at.x, at.y + 6}, {at.x, d.frame.bottom}}, stroke: style.colour, width: 0.5})
+		d.add(path{points: ring(at), stroke: style.colour, width: 1})
 		d.note("A ring marks where an estimate reaches the goal.")
 	}
+}
+
+const ringRadius = 6
+
+// ring returns the outline around a crossing. At this size, the round marker would show its corners.
+func ring(center point) []point {
+	const corners = 36
+	circle := make([]point, corners)
+	for i := range circle {
+		sin, cos := math.Sincos(2 * math.Pi * float64(i) / corners)
+		circle[i] = point{math.Round(cos*1e3) / 1e3, math.Round(sin*1e3) / 1e3} // the last bits differ between processors
+	}
+	return placed(circle, center, ringRadius)
 }
