@@ -27,7 +27,7 @@ func (f *yearFlags) declare(command *cobra.Command) {
 	flags := command.Flags()
 	flags.BoolVar(&f.wanted, "year", false, "estimate the yearly availability of each configuration, as nines year does")
 	flags.Var(goalFlag(&f.options.Goal), "goal", "with --year: the availability to reach (default: what the scenario expects)")
-	flags.Var(budgetFlag(&f.budget), "budget", "with --year: simulation limit for the whole study, as approximate time on two cores")
+	flags.Var(budgetFlag(&f.budget), "budget", "with --year: simulation limit for the whole study, as approximate time on two fast cores")
 	flags.Var(budgetFlag(&f.options.Rescue), "rescue", "with --year: "+rescueHelp)
 	flags.Var(budgetFlag(&f.options.Watch), "watch", "with --year: minimum simulated time to observe each failure and repair")
 	flags.BoolVar(&f.assumeRates, "assume-rates", false, "with --year: "+assumeRatesUsage)

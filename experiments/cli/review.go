@@ -46,7 +46,7 @@ and 3 if that is undecided.`,
 		},
 	}
 	r.declareFlags(command)
-	command.Flags().Lookup("budget").Usage = "simulation limit for the verdict, as approximate time on two cores; remedies and capacity take extra time"
+	command.Flags().Lookup("budget").Usage = "simulation limit for the verdict, as approximate time on two fast cores; remedies and capacity take extra time"
 	command.Flags().BoolVar(&r.markdown, "markdown", false, "print a summary in Markdown, for a pull request")
 	return command
 }

@@ -42,7 +42,8 @@ the event. Filters may be combined.
 
 --diagram draws a space-time diagram instead, with messages as arrows between
 machines. It shows one operation, a time range, or by default the operations that
-violate a consistency check.
+violate a consistency check. For the example that nines run printed, give its
+--variant and --replication; values then appear as numbers instead of a and b.
 
 --output prints what a system has computed instead, such as the word count of a
 mapreduce.

@@ -81,7 +81,7 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	flags.SortFlags = false
 	flags.Var(goalFlag(&y.options.Goal), "goal", "availability to reach, including asynchronous work (default: what the scenario expects)")
 	assumeRatesFlag(command, &y.assumeRates)
-	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two cores; more narrows the confidence intervals")
+	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two fast cores; more narrows the confidence intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", rescueHelp)
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping ahead")
