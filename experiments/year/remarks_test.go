@@ -94,3 +94,30 @@ func TestUnknownRemarkBeginsWithUnknownNote(t *testing.T) {
 		t.Errorf("the remark is %q", got)
 	}
 }
+
+func TestContainersWithoutARestartPolicyAreNamed(t *testing.T) {
+	const design = `
+systems:
+  host: {kind: node-pool, machines: 1}
+  web: {kind: service, on: host, machines: 1}
+load: {users: {calls: web, open: 2/s}}
+faults: {wear: {life: exponential(1y), repair: 1h}}
+measure: {to: 10s}`
+	for _, c := range []struct {
+		fault, key string
+		want       bool
+	}{
+		{"crash=each(host)", "machines=1", true},
+		{"crash=each(host)", "supervisor={start: 1s}", false},
+		{"crash=each(host)", "deploy={}", false},
+		{"kill=web", "machines=1", false},
+	} {
+		s, err := year.New(scenario(t, design, "faults.wear."+c.fault, "systems.web."+c.key), year.Options{Seed: 1, Work: year.WorkMin})
+		if err != nil {
+			t.Fatal(c, err)
+		}
+		if remarks := strings.Join(s.Result(0.95).Remarks, " "); strings.Contains(remarks, `"web" starts again`) != c.want {
+			t.Errorf("%v has the remarks %q", c, remarks)
+		}
+	}
+}

@@ -101,6 +101,8 @@ func (p *Page) review(r *Review, d detailLevel) {
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
+	_, unsaid := v.caveats.Split()
+	p.notes(unsaid.Only(caveat.NoRestartPolicy).EachIn(v.Text)) // the remedies assume it too
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

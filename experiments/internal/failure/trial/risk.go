@@ -76,6 +76,7 @@ func (s *Stage) findRisks() error {
 		s.Risks = append(s.Risks, newRisk(&s.surges[i], w))
 	}
 	s.remarkOnSpared(w)
+	s.remarkOnRestartPolicies(w)
 	s.remark(rates.Caveats(rates.Assumed(s.Scenario))...)
 	return cmp.Or(s.checkSupervisors(w), s.checkRisks())
 }

@@ -1,8 +1,12 @@
 package trial
 
 import (
+	"slices"
+	"strings"
+
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // checkSupervisors refuses a limit on restarts that the risks use up. Each trial would begin with all
@@ -21,4 +25,27 @@ func (s *Stage) checkSupervisors(w *experiments.World) error {
 		}
 	}
 	return nil
+}
+
+// remarkOnRestartPolicies names the containers that have no supervisor, on a host that can crash. The model
+// starts them with their host. Docker does not, so the real downtime would be longer.
+func (s *Stage) remarkOnRestartPolicies(w *experiments.World) {
+	var unsupervised []string
+	for _, p := range s.Scenario.Systems {
+		if p.Scheduled() {
+			return // this is Kubernetes, which also restarts the pods of stores
+		}
+		hostName, _, _ := strings.Cut(p.On, ".")
+		host := s.Scenario.System(hostName)
+		isContainer := host != nil && host.Kind.Kind == "node-pool"
+		rebootsHost := func(f experiments.Fault) bool {
+			return s.counts(&f) && f.Kind.Downs && f.Kind.Machinewide && rates.MayAim(w, f, hostName)
+		}
+		if isContainer && p.Supervisor == nil && slices.ContainsFunc(s.Scenario.Faults, rebootsHost) {
+			unsupervised = append(unsupervised, p.Name)
+		}
+	}
+	if unsupervised != nil {
+		s.remark(caveat.New(caveat.NoRestartPolicy, unsupervised))
+	}
 }

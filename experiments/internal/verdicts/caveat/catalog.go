@@ -83,6 +83,10 @@ var major = []entry{
 		text:   "A standby of {names} was not promoted, because it was more than {1} writes behind.",
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
 	},
+	{
+		code: NoRestartPolicy, direction: Optimistic,
+		text: "The result assumes that {names} {starts|start} again after a reboot, although no restart policy (supervisor) is set.",
+	},
 	{code: Difference, text: "{names} {differs|differ} from real {1}. {2}"},
 	{
 		code: NoFailureRate, direction: Optimistic,

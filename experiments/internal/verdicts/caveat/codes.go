@@ -30,6 +30,7 @@ const (
 	AssumedRestart    Code = "assumed-restart"
 	NotPromoted       Code = "too-far-behind"
 	Difference        Code = "product-difference"
+	NoRestartPolicy   Code = "no-restart-policy"
 	NoFailureRate     Code = "no-failure-rate"
 	Guessed           Code = "guessed-value"
 	LongRun           Code = "left-out-of-long-run"
