@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"testing"
 	"time"
@@ -70,6 +71,7 @@ func decodeOnly(r io.Reader) error {
 
 // BenchmarkImport goes from the file to the text of the scenario. MB is all that the process has got from the system.
 func BenchmarkImport(b *testing.B) {
+	defer debug.SetGCPercent(debug.SetGCPercent(100)) // Go's default, which scenariotest raises
 	for _, spans := range []int{100_000, 1_000_000} {
 		path := manyTraces(b, spans)
 		b.Run(fmt.Sprint(spans), func(b *testing.B) {
