@@ -13,8 +13,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// This file explains a kind: a type of system, such as raft. intro.Written is its hand-written
-// introduction, and intro.Plain a generated fallback.
+// This file explains a kind: a type of system, such as raft. intro.Written is its introduction from
+// introductions.yaml, and intro.Plain a generated fallback.
 
 // introduce prints the first screen about a kind: what it is, a scenario, its main keys, and
 // where to read on.

@@ -26,8 +26,8 @@ import (
 //
 // A Fragile failure leaves the system at risk of overload collapse. PodLosses take down all pods of a
 // deployment. Gathered is set if earlier outages had concentrated pods on the node or site that fails. Cost
-// is the share of requests lost within Horizon. A load is a workload. Withheld means undecided only because
-// the scenario may lack calls.
+// is the share of requests that the worst-affected workload (load) loses within Horizon. Withheld means
+// undecided only because the scenario may lack calls.
 
 // The files of the folder of spof, besides its figure and scenarios.
 const (

@@ -12,8 +12,8 @@ import (
 )
 
 // This file draws the result of nines spof. A spof.Loss is one simulated failure, and its Cost is the share
-// of requests lost. A Fragile failure leaves the system at risk of overload collapse. Baselines is set only
-// if there are several workloads.
+// of requests that the worst-affected workload loses. A Fragile failure leaves the system at risk of
+// overload collapse. Baselines is set only if there are several workloads.
 
 // drawnOutcomes maps the outcomes in losses.csv to the words that the figure shows.
 var drawnOutcomes = map[string]string{

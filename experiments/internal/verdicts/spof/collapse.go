@@ -11,9 +11,9 @@ import (
 
 // This file runs stress tests, which pause each bottleneck and empty the caches to see whether the
 // system recovers. In package trial, Provoke runs such a test, and a Provocation is its result.
-// Outcomes above Recovers are collapses, Unprovoked means not tested, and WhileShort means while pods
-// are missing. Stalls carries results from one test to the next; its method Healthy gives the starting
-// point for a test after a failure.
+// Outcomes above Recovers are collapses, Unprovoked means not tested or not finished, and WhileShort
+// means while pods are missing. Stalls carries results from one test to the next; its method Healthy
+// gives the starting point for a test after a failure.
 //
 // A Loss is the permanent failure of one machine, system, site or region. A soak test is a long run at
 // the full load, to see whether chance alone triggers the collapse.

@@ -29,8 +29,8 @@ import (
 // (something that masks the crash will expire), Silent (a system cannot tell) or Settled (none).
 //
 // The driver advances the simulation, at times with only a few requests (probes). RealSince is since
-// when the load has been full, and Loaded is how long the full load would take to send the requests so
-// far.
+// when the load has been full, and Loaded is how long the full load would take to send the requests
+// since the crash.
 
 // transientDivisor excludes the first third of the time since the crash from the steady state (a heuristic).
 const transientDivisor = 3
