@@ -109,7 +109,7 @@ func (p *Page) wholeProduct(one *product.Product) {
 	title := "Differences from the real product:"
 	if p.markdownLevel > 0 && one.Kind.Kind == "primary" {
 		title = "Differences from the real product. Among the model's keys, `elect` makes the primary hold a lock in a simulated " +
-			"coordination service, and `hear` says whether a majority or an external failover manager chooses a new primary:"
+			"coordination service, and `hear` says whose consent a standby needs to become the primary:"
 	}
 	p.titledTable(title, differences)
 	var others []table.Row

@@ -122,7 +122,7 @@ func ofMoney() []*experiments.Measure {
 		ratio(experiments.Measure{Name: "earnings", Unit: experiments.PerOperation, Counts: "a TB-month", Clause: "a terabyte lent to SYSTEM earned VALUE a month WHEN", Label: "earnings of a terabyte lent to SYSTEM for a month WHEN",
 			Title: "monthly earnings per terabyte lent",
 			Doc: "What device owners earn per month, for storage and repair reads, per terabyte of intact " +
-				"fragments that they hold. Earnings fall if devices are offline at night for longer than the grace period (`grace`), after which they are no longer paid. Payments to " +
+				"fragments that they hold. Earnings fall if devices are offline at night for longer than the grace period (`grace`), because they are then unpaid until they return. Payments to " +
 				"cheating devices for fragments that they do not hold are excluded: see `cheated`."},
 			func(p *period) (float64, float64) {
 				return p.costs() - float64(p.prices.storage*p.area(p.Cheated)), p.area(p.Good)
