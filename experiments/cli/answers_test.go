@@ -115,6 +115,9 @@ var rewordedHunt = strings.NewReplacer(
 	"nines checks this invariant by default. To check others instead, list them under `expect`: consistency checks",
 )
 
+// operationNumber matches what a new run marks with # in its reason.
+var operationNumber = regexp.MustCompile(`\b(read|write)\s(\d+)`)
+
 func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 func TestFrozenHunts(t *testing.T) {
@@ -123,6 +126,7 @@ func TestFrozenHunts(t *testing.T) {
 		want, _, _ := strings.Cut(string(stored["stdout.txt"]), "\nrun it")
 		if stored["hunt.json"] == nil {
 			_, rest, _ := strings.Cut(want, "\n")
+			rest = operationNumber.ReplaceAllString(rest, "$1 #$2")
 			registry, want = systems.Builtin(), "This scenario was run again, and broke the rule linearizable(store):\n"+rest
 		}
 		want = rewordedHunt.Replace(unwrapped(want))
