@@ -41,8 +41,8 @@ simulator's parameters were tuned to that value, so such rows are counted
 separately.
 
 NAME is a table, one row (such as majority/of3-p90), or the path of your own
-scenario with reference values. Without NAME, all tables are run, which takes
-about 43 CPU minutes. --quick runs a sample of the rows in about two minutes.
+scenario with reference values. Without NAME, all tables are run, which can take
+an hour. --quick runs a sample of the rows in a few minutes.
 --mutants injects deliberate errors, to show that each row can fail.`,
 		Example: `  nines validate --quick
   nines validate --kind primary
