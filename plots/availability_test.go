@@ -73,3 +73,18 @@ func TestDiscretePointsAreNotJoined(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnInterpolatedCrossingHasALineToTheAxis(t *testing.T) {
+	style, _, _ := strokes(0)
+	isDropLine := func(m mark) bool {
+		p, ok := m.(path)
+		return ok && p.stroke == style.colour && p.width == 0.5 && len(p.points) == 2 && p.points[0].x == p.points[1].x
+	}
+	for x, want := range map[float64]bool{0.5: true, 1: false} {
+		a := yearly(Axis{}, 1, 1e-3, 1e-5)
+		a.Annotations[0].Crossings = []float64{x}
+		if got := slices.ContainsFunc(a.compose(400).marks, isDropLine); got != want || !strings.Contains(saying(a), "A ring") {
+			t.Errorf("crossing at %v: line to the axis: %t; text: %s", x, got, saying(a))
+		}
+	}
+}
