@@ -161,6 +161,24 @@ func TestADesignThatMeetsItsGoalKeepsItsSinglePoints(t *testing.T) {
 	}
 }
 
+func TestTheScreenHasEveryMajorOptimisticCaveat(t *testing.T) {
+	r, src := shopReview(t)
+	difference := caveat.About(caveat.Difference, "db", "PostgreSQL", "Details.")
+	difference.Direction = caveat.Optimistic
+	r.Result.Caveats = r.Result.Caveats.With(difference, caveat.About(caveat.Unreached, "pay", "workload"),
+		caveat.About(caveat.ScarceStock, "db", "10%"), caveat.About(caveat.NoRestartPolicy, "web"), caveat.About(caveat.RareRequests, "users"))
+	r.Qualify(src.File)
+	text := visible([]byte(onScreen(r)))
+	for part, want := range map[string]int{
+		"No workload reaches": 1, "a full stock": 1, "restart policy": 1, `Failures that begin in "pay"`: 1,
+		"may behave differently": 1, "Details": 0, "rare requests": 0,
+	} {
+		if got := strings.Count(text, part); got != want {
+			t.Errorf("%q appears %d times, want %d:\n%s", part, got, want, text)
+		}
+	}
+}
+
 func TestALossWithoutARateIsNotDenied(t *testing.T) {
 	r, src := shopReview(t)
 	r.Losses, r.Modes[1].Losses = 0, 0

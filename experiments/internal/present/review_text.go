@@ -93,7 +93,10 @@ func (p *Page) review(r *Review, d detailLevel) {
 	if best.Met && v.singlePointMachines() != nil { // no remedy or limit names them then
 		points = v.singlePoints(nil)
 	}
-	if v.newProductDifferences() != nil {
+	// These matter even if the design misses its goal, because the remedies are judged in the same model.
+	_, afterOpening := v.caveats.Split()
+	optimistic := afterOpening.MajorOptimistic()
+	if v.newProductDifferences() != nil || optimistic.Only(caveat.Difference) != nil { // too long for the screen
 		differs = v.say("The real products may behave differently; see the report.")
 	}
 	if best.Met {
@@ -101,8 +104,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
-	_, unsaid := v.caveats.Split()
-	p.notes(unsaid.Only(caveat.NoRestartPolicy).EachIn(v.Text)) // the remedies assume it too
+	p.notes([]string{optimistic.Without(caveat.Difference).In(v.Text)})
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

@@ -66,8 +66,11 @@ func Stored(code Code, sentences ...string) (l List) {
 }
 
 // mayOverturn tells whether a caveat could reverse the verdict, and so belongs in the first paragraph
-// of the output. The catalog ranks such codes first, in the list major.
-func (c Caveat) mayOverturn() bool { return c.Code.rank() < len(major) && !c.Confirms }
+// of the output.
+func (c Caveat) mayOverturn() bool { return c.isMajor() && !c.Confirms }
+
+// isMajor tells whether the code is in the list major, which the catalog ranks first.
+func (c Caveat) isMajor() bool { return c.Code.rank() < len(major) }
 
 // equal tells whether two caveats say the same.
 func (c Caveat) equal(other Caveat) bool {

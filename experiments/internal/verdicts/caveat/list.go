@@ -54,6 +54,11 @@ func (l List) OfScenario() List {
 // shows beside each file.
 func (l List) OnPage() List { return l.Without(DoubtfulData, GuessedEncoding) }
 
+// MajorOptimistic returns the major caveats by which the real system may do worse than the model.
+func (l List) MajorOptimistic() List {
+	return l.filter(func(c Caveat) bool { return c.isMajor() && c.Direction == Optimistic })
+}
+
 // filter returns nil if it keeps nothing.
 func (l List) filter(keep func(Caveat) bool) (kept List) {
 	for _, c := range l {
