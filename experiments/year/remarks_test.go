@@ -99,7 +99,9 @@ func TestContainersWithoutARestartPolicyAreNamed(t *testing.T) {
 	const design = `
 systems:
   host: {kind: node-pool, machines: 1}
+  cluster: {kind: node-pool, machines: 1}
   web: {kind: service, on: host, machines: 1}
+  pods: {kind: service, on: cluster, machines: 1, deploy: {}}
 load: {users: {calls: web, open: 2/s}}
 faults: {wear: {life: exponential(1y), repair: 1h}}
 measure: {to: 10s}`
@@ -110,6 +112,7 @@ measure: {to: 10s}`
 		{"crash=each(host)", "machines=1", true},
 		{"crash=each(host)", "supervisor={start: 1s}", false},
 		{"crash=each(host)", "deploy={}", false},
+		{"crash=each(cluster)", "on=cluster", false},
 		{"kill=web", "machines=1", false},
 	} {
 		s, err := year.New(scenario(t, design, "faults.wear."+c.fault, "systems.web."+c.key), year.Options{Seed: 1, Work: year.WorkMin})

@@ -30,14 +30,18 @@ func (s *Stage) checkSupervisors(w *experiments.World) error {
 // remarkOnRestartPolicies names the containers that have no supervisor, on a host that can crash. The model
 // starts them with their host. Docker does not, so the real downtime would be longer.
 func (s *Stage) remarkOnRestartPolicies(w *experiments.World) {
-	var unsupervised []string
+	// Only a Deployment shows that a pool runs Kubernetes, which also restarts the pods of stores.
+	isKubernetes := map[string]bool{}
 	for _, p := range s.Scenario.Systems {
 		if p.Scheduled() {
-			return // this is Kubernetes, which also restarts the pods of stores
+			isKubernetes[hostOf(p.On)] = true
 		}
-		hostName, _, _ := strings.Cut(p.On, ".")
+	}
+	var unsupervised []string
+	for _, p := range s.Scenario.Systems {
+		hostName := hostOf(p.On)
 		host := s.Scenario.System(hostName)
-		isContainer := host != nil && host.Kind.Kind == "node-pool"
+		isContainer := host != nil && host.Kind.Kind == "node-pool" && !isKubernetes[hostName]
 		rebootsHost := func(f experiments.Fault) bool {
 			return s.counts(&f) && f.Kind.Downs && f.Kind.Machinewide && rates.MayAim(w, f, hostName)
 		}
@@ -48,4 +52,10 @@ func (s *Stage) remarkOnRestartPolicies(w *experiments.World) {
 	if unsupervised != nil {
 		s.remark(caveat.New(caveat.NoRestartPolicy, unsupervised))
 	}
+}
+
+// hostOf returns the system that a value of the key "on" names: POOL in POOL.ZONE.
+func hostOf(on string) string {
+	name, _, _ := strings.Cut(on, ".")
+	return name
 }

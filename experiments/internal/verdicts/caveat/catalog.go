@@ -85,7 +85,7 @@ var major = []entry{
 	},
 	{
 		code: NoRestartPolicy, direction: Optimistic,
-		text: "The result assumes that {names} {starts|start} again after a reboot, although no restart policy (supervisor) is set.",
+		text: "The result assumes that {names} {starts|start} again after a reboot, which under Docker needs a restart policy (none is set).",
 	},
 	{code: Difference, text: "{names} {differs|differ} from real {1}. {2}"},
 	{
