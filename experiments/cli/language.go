@@ -23,8 +23,11 @@ func (a *app) declareLanguage(root *cobra.Command) {
 	for _, command := range root.Commands() {
 		if slices.Contains(translated, command.Name()) {
 			usage := "the language of lessons, conclusions and figures"
-			if command.Name() == "year" || command.Name() == "review" {
+			switch command.Name() {
+			case "year":
 				usage = "the language of the HTML report"
+			case "review":
+				usage = "the language of the output and the HTML report"
 			}
 			command.Flags().Var(flagValue{"en|zh", string(language.English), set}, "lang", usage)
 			_ = command.RegisterFlagCompletionFunc("lang", tags) // fails only for a flag that is not there

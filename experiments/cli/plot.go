@@ -32,7 +32,8 @@ func (a *app) plotCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "plot DIR",
 		Short: "Redraw the figures and the HTML report of a results folder",
-		Long: `Redraw the figures and report.html of a results folder from its stored data. They
+		Long: `Redraw the figures of a results folder from its stored data, and also report.html
+if the folder is from run, or from sweep without --year. They
 are written to DIR, or to the folder given by -o. Stored files are never
 overwritten: if one would change, the new files go to a subfolder called
 "redrawn". With --format, or a flag that changes the style or the labels, only
