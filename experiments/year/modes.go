@@ -62,13 +62,13 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 		Risk: r, RiskName: r.Name, Tried: r.Episodes > 0,
 		System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce,
 		Sole: lines[0].Class != nil && lines[0].Class.Sole,
-		Pods: string(c.pods.Extent), Deployment: c.pods.Deployment,
+		Pods: string(c.pods.Extent), Deployment: c.pods.Deployment, SinglePoints: singlePoints(lines),
 	}
 	var seconds, tried, failing float64 // of a year
 	for _, l := range lines {
 		own := float64(l.Often.PerYear * l.Often.Length)
 		if seconds += own; len(l.Samples) > 0 && l.Class != nil {
-			tried, failing = tried+own, failing+float64(own*l.Share)
+			tried, failing = tried+own, failing+float64(own*l.ErrorRate())
 		}
 		for i := range l.Samples {
 			m.LostIn = append(m.LostIn, l.Samples[i].LostIn...)

@@ -129,6 +129,10 @@ type Mode struct {
 	Seconds float64 `json:"seconds"` // that its faults last, on average
 	Failing float64 `json:"failing"` // the share of the requests, once the systems have reacted; 0 for a meeting
 
+	// SinglePoints names the machines that are single points of failure although they are not Sole, such as
+	// the node that runs the only database. The value is the share of requests that fail until the repair.
+	SinglePoints map[string]float64 `json:"singlePoints,omitempty"`
+
 	LostIn []string `json:"lostIn,omitempty"` // the systems that lost acknowledged data in its episodes
 
 	Stalled   []string `json:"stalled,omitempty"`   // the systems that were stalled in its state, to provoke a collapse

@@ -21,6 +21,8 @@ type Risk struct {
 	Stores  []uint64 // by source: a bit for each system with a state of its own that it may hit
 	Choices float64  // about how many sets of targets a strike can draw; 0 if it draws none
 
+	Machines []Machine // by source; nil unless the risk hits each machine in turn, or one fixed host
+
 	Load float64 // the most that its incidents meet on average, by the mean load
 
 	Restore float64 // how long after its end the data that it destroys can be missing
@@ -107,6 +109,12 @@ func (r *Risk) Among(all []Incident) (n int) {
 type Part struct {
 	System, Role string
 	Size         int
+}
+
+// Machine is the target of one source of a risk.
+type Machine struct {
+	Name      string
+	HostsSole bool // it runs the only process that has some role in another system
 }
 
 // Rank tells the leader of a part from the others.

@@ -64,6 +64,14 @@ func isSole(w *experiments.World, n *nodes.Node) bool {
 	})
 }
 
+func describeMachines(w *experiments.World, machines []*nodes.Node) (all []modes.Machine) {
+	for _, n := range machines {
+		isSoleGuest := func(tenant *nodes.Node) bool { return systemOf(tenant) != systemOf(n) && isSole(w, tenant) }
+		all = append(all, modes.Machine{Name: n.Name(), HostsSole: slices.ContainsFunc(n.Tenants(), isSoleGuest)})
+	}
+	return all
+}
+
 // describe fills in what a risk hits, in a world whose leaders are elected.
 func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
 	r.Classes, r.Stores = s.classesOf(r, w), make([]uint64, r.Sources)
@@ -115,6 +123,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 	switch {
 	case int64(len(machines)) != r.Sources:
 	case r.Target.Each:
+		r.Machines = describeMachines(w, machines)
 		return Classes(w, machines)
 	case len(w.System(systemOf(machines[0])).Members()) == 1:
 		only := Classes(w, machines)[0]
@@ -134,6 +143,9 @@ func (s *Stage) nameTarget(c *modes.Class, r *modes.Risk, w *experiments.World) 
 		return
 	}
 	hit := reach(w, r, 0)
+	if isOneHost(w, hit) && !c.Leads {
+		r.Machines = describeMachines(w, []*nodes.Node{w.Cluster.Node(hit[0])})
+	}
 	for _, built := range w.Systems {
 		own, members := processes(built.Instance), len(built.Instance.Members())
 		if len(hit) > 0 && !slices.ContainsFunc(hit, func(id nodes.ID) bool { return !slices.Contains(own, id) }) {
@@ -178,4 +190,10 @@ func storesAmong(w *experiments.World, ids []nodes.ID) (bits uint64) {
 		}
 	}
 	return bits
+}
+
+// isOneHost tells whether a list of processes is a host followed by those that run on it.
+func isOneHost(w *experiments.World, ids []nodes.ID) bool {
+	isElsewhere := func(id nodes.ID) bool { return !slices.Contains(w.Cluster.Node(ids[0]).Tenants(), w.Cluster.Node(id)) }
+	return len(ids) > 1 && !slices.ContainsFunc(ids[1:], isElsewhere)
 }
