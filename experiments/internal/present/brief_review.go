@@ -31,7 +31,7 @@ func (r *Review) BriefIn(l language.Language) (b ReviewBrief) {
 // SinglePoints returns the systems that the page marks as single points of failure.
 func (r *Review) SinglePoints() (systems []string) {
 	for _, m := range r.view(language.English).year.Modes {
-		if isSinglePoint(m) {
+		if m.System != "" && hasSinglePoint(m) {
 			systems = words.Once(systems, m.System)
 		}
 	}

@@ -161,22 +161,40 @@ func TestADesignThatMeetsItsGoalKeepsItsSinglePoints(t *testing.T) {
 	}
 }
 
-func TestTheScreenHasEveryMajorOptimisticCaveat(t *testing.T) {
+func TestTheScreenHasEveryMajorCaveatOnce(t *testing.T) {
 	r, src := shopReview(t)
 	difference := caveat.About(caveat.Difference, "db", "PostgreSQL", "Details.")
 	difference.Direction = caveat.Optimistic
-	r.Result.Caveats = r.Result.Caveats.With(difference, caveat.About(caveat.Unreached, "pay", "workload"),
+	r.Result.Caveats = r.Result.Caveats.With(difference, caveat.About(caveat.Unreached, "pay", "workload"), caveat.About(caveat.StalePool, "web", "db"),
 		caveat.About(caveat.ScarceStock, "db", "10%"), caveat.About(caveat.NoRestartPolicy, "web"), caveat.About(caveat.RareRequests, "users"))
 	r.Qualify(src.File)
 	text := visible([]byte(onScreen(r)))
 	for part, want := range map[string]int{
 		"No workload reaches": 1, "a full stock": 1, "restart policy": 1, `Failures that begin in "pay"`: 1,
-		"may behave differently": 1, "Details": 0, "rare requests": 0,
+		"connection pool": 1, "may behave differently": 1, "Details": 0, "rare requests": 0,
 	} {
 		if got := strings.Count(text, part); got != want {
 			t.Errorf("%q appears %d times, want %d:\n%s", part, got, want, text)
 		}
 	}
+	r.Met, r.Missed, r.NeverCrash = true, false, []string{"pay"}
+	if text = visible([]byte(onScreen(r))); strings.Count(text, "--assume-rates") != 1 {
+		t.Errorf("the missing failure rate is not mentioned exactly once:\n%s", text)
+	}
+}
+
+func TestOneMachineOfSeveralCanBeASinglePoint(t *testing.T) {
+	r, src := shopReview(t)
+	r.Met, r.Missed, r.Advice = true, false, remedy.Advice{Status: remedy.NotNeeded}
+	r.Modes[0].Sole, r.Modes[0].Failing, r.Modes[0].SinglePoints = false, 0.4, map[string]float64{"db.1": 1, "db.2": 0.2}
+	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
+		demandInOrder(t, visible(text), "Single points of failure: machine db.1", "machine db.2 (for 20% of the requests)")
+	}
+	if got := r.SinglePoints(); !slices.Equal(got, []string{"db"}) {
+		t.Errorf("the marked systems are %v", got)
+	}
+	r.Modes, r.Modes[0].SinglePoints = r.Modes[:1], nil
+	demandInOrder(t, visible(r.Page(src)), "requests keep failing until the repair")
 }
 
 func TestALossWithoutARateIsNotDenied(t *testing.T) {
@@ -199,6 +217,12 @@ func TestAReviewFitsAScreen(t *testing.T) {
 		}
 		demandInOrder(t, text, "misses its goal", "1. Replicate", "The report has", "The capacity", "linearizable(db)")
 	}
+}
+
+func TestAReviewThatCannotFitKeepsItsCauses(t *testing.T) {
+	r, _ := shopReview(t)
+	r.Advice.Remedies[0].Changes[0].Title = strings.Repeat("Replicate ", 200)
+	demandInOrder(t, onScreen(r), "misses its goal", "Largest causes", "1. Replicate")
 }
 
 func TestTheRowsOfModesAddUp(t *testing.T) {

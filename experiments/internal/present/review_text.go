@@ -2,6 +2,7 @@ package present
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -25,18 +26,51 @@ type detailLevel struct{ modes, remedies, limits int }
 // detailLevels is ordered from most to least detailed. Tell uses the first level that fits the screen.
 var detailLevels = []detailLevel{{4, 5, 2}, {3, 4, 1}, {3, 3, 1}, {2, 3, 1}, {2, 2, 1}, {2, 1, 1}, {1, 1, 1}, {0, 1, 1}, {0, 1, 0}}
 
+// overflowDetail is used if no level fits. The output scrolls anyway, so it keeps the causes.
+var overflowDetail = detailLevel{2, 1, 1}
+
 // Tell prints as much of the review as fits on one screen. With several variants, it compares them all and
 // gives details of the best.
 func (r *Review) Tell(p *Page) {
-	var text string
-	for _, d := range detailLevels {
+	at := func(d detailLevel) string {
 		draft := &Page{Style: p.Style, Language: p.Language}
 		draft.review(r, d)
-		if text = draft.String(); strings.Count(text, "\n") <= reviewLines {
-			break
+		return draft.String()
+	}
+	for _, d := range detailLevels {
+		if text := at(d); strings.Count(text, "\n") <= reviewLines {
+			p.Verbatim(text)
+			return
 		}
 	}
-	p.Verbatim(text)
+	p.Verbatim(at(overflowDetail))
+}
+
+// laterCaveats returns the reasons why the real system may do worse for which the opening has no room. They
+// matter even if the design misses its goal, because the remedies are judged in the same model.
+func (v yearView) laterCaveats() caveat.List {
+	_, later := v.caveats.Split()
+	return later.MayBeWorse()
+}
+
+// isOnScreen tells whether the screen already makes the point of a caveat in other words.
+func (v reviewView) isOnScreen(c caveat.Caveat) bool {
+	switch c.Code {
+	case caveat.Difference: // after the remedies
+		return true
+	case caveat.Guessed: // with the capacity
+		return v.unmeasured() != ""
+	case caveat.NoFailureRate: // see qualification
+		isUnnamed := func(part string) bool { return !slices.Contains(v.neverCrash, part) }
+		return !v.year.Missed && !slices.ContainsFunc(c.Parts, isUnnamed)
+	}
+	return false
+}
+
+// listItem prints a text with a hanging indent.
+func (p *Page) listItem(marker, text string) {
+	indent := strings.Repeat(" ", len(marker))
+	p.Line("%s%s", marker, strings.ReplaceAll(p.Wrap(text, p.Style.Width-len(marker)), "\n", "\n"+indent))
 }
 
 // Opening returns the verdict on one variant, to be shown while remedies and capacity are still being
@@ -77,14 +111,16 @@ func (p *Page) review(r *Review, d detailLevel) {
 	best := r.Best()
 	v := best.view(p.Language)
 	p.Heading(p.Wrap(v.opening(), p.Style.Width))
+	for _, text := range slices.DeleteFunc(v.laterCaveats(), v.isOnScreen).EachIn(v.Text) {
+		p.listItem("- ", text)
+	}
 	p.Line("")
 	p.cells(v.largestModes(d.modes))
 	advice := v.advice()
 	shown := advice.Remedies[:min(d.remedies, len(advice.Remedies))]
 	for i, one := range shown {
 		text := paragraph(v.say("{1}.", one.Title), one.Saves, one.Machines, paragraph(one.Drawbacks...))
-		number := fmt.Sprintf("%d. ", i+1)
-		p.Line("%s%s", number, strings.ReplaceAll(p.Wrap(text, p.Style.Width-len(number)), "\n", "\n   "))
+		p.listItem(fmt.Sprintf("%d. ", i+1), text)
 	}
 	var more, differs, points, margin string
 	if hidden := len(advice.Remedies) - len(shown); hidden > 0 {
@@ -93,10 +129,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 	if best.Met && v.singlePointMachines() != nil { // no remedy or limit names them then
 		points = v.singlePoints(nil)
 	}
-	// These matter even if the design misses its goal, because the remedies are judged in the same model.
-	_, afterOpening := v.caveats.Split()
-	optimistic := afterOpening.MajorOptimistic()
-	if v.newProductDifferences() != nil || optimistic.Only(caveat.Difference) != nil { // too long for the screen
+	if v.newProductDifferences() != nil || v.laterCaveats().Only(caveat.Difference) != nil { // too long for the screen
 		differs = v.say("The real products may behave differently; see the report.")
 	}
 	if best.Met {
@@ -104,7 +137,6 @@ func (p *Page) review(r *Review, d detailLevel) {
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
-	p.notes([]string{optimistic.Without(caveat.Difference).In(v.Text)})
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

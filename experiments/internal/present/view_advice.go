@@ -320,7 +320,7 @@ func (v reviewView) limit(l remedy.Limit) string {
 	case remedy.BadRelease:
 		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.quote(l.System)))
 	case remedy.NoneHelps:
-		return paragraph(costs, v.say("The applicable remedies were simulated and rejected."))
+		return paragraph(costs, v.say("The remedies tried for it were rejected."))
 	}
 	return paragraph(costs, v.say("The catalog has no remedy for it."))
 }

@@ -1,7 +1,9 @@
 package present
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/present/architecture"
@@ -56,9 +58,9 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, singlePointSi
 			continue
 		}
 		down += m.BadMinutes.Value
-		if isSinglePoint(m) && m.Role == judge.BalancerRole {
+		if hasSinglePoint(m) && m.Role == judge.BalancerRole {
 			weaknesses = words.Once(weaknesses, "◆ "+v.say("single point of failure"))
-		} else if isSinglePoint(m) {
+		} else if hasSinglePoint(m) {
 			weaknesses = words.Once(weaknesses, v.say("single point of failure"))
 		} else if isOnlyPod(m) && m.BadMinutes.Value > 0 {
 			weaknesses = words.Once(weaknesses, v.say("only one pod"))
@@ -115,6 +117,9 @@ func isSinglePoint(m year.Mode) bool {
 	return hitsOneMachine && causesOutage
 }
 
+// hasSinglePoint reports whether all or some of a failure mode's machines are single points of failure.
+func hasSinglePoint(m year.Mode) bool { return isSinglePoint(m) || len(m.SinglePoints) > 0 }
+
 // isOnlyPod reports whether a failure mode hits the only pod of a deployment that has its own machine
 // rather than a node pool.
 func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
@@ -136,9 +141,22 @@ func (v yearView) singlePointSites(s *experiments.Scenario) (sites []string) {
 func (v yearView) singlePointMachines() (points []string) {
 	var targets []string
 	shares := make(map[string]float64)
+	add := func(target string, share float64) {
+		targets, shares[target] = words.Once(targets, target), max(shares[target], share)
+	}
 	for _, m := range v.year.Modes {
-		if target := v.target(m); isSinglePoint(m) {
-			targets, shares[target] = words.Once(targets, target), max(shares[target], lastingShare(m))
+		namesItsOneTarget := m.Machines == 1 && len(m.SinglePoints) == 1 && !isOnlyPod(m)
+		if isSinglePoint(m) && !namesItsOneTarget {
+			add(v.target(m), lastingShare(m))
+			continue
+		}
+		for _, machine := range slices.Sorted(maps.Keys(m.SinglePoints)) {
+			listsItAsSole := func(other year.Mode) bool {
+				return other.Sole && isSinglePoint(other) && strings.HasPrefix(machine, other.Part()+".")
+			}
+			if !slices.ContainsFunc(v.year.Modes, listsItAsSole) {
+				add(v.say("machine {1}", machine), m.SinglePoints[machine])
+			}
 		}
 	}
 	for _, target := range targets {
@@ -158,6 +176,7 @@ func (v yearView) singlePoints(sites []string) string {
 		points = append(points, v.say("site {1}", v.quote(site)))
 	}
 	isUntried := func(m year.Mode) bool { return isOneFault(m) && !m.Tried }
+	keepsFailing := func(m year.Mode) bool { return lastingShare(m) >= minorShare }
 	switch {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not evaluated.")
@@ -167,8 +186,10 @@ func (v yearView) singlePoints(sites []string) string {
 		return v.say("Calls that are missing from the scenario may hide single points of failure.")
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
+	case points == nil && slices.ContainsFunc(v.year.Modes, keepsFailing):
+		return v.say("With some faults, requests keep failing until the repair. nines spof shows whether a single point of failure is the cause.")
 	case points == nil:
-		return v.say("The simulated faults showed no single point of failure. nines spof also tries the machines and sites that have no failure rate.")
+		return v.say("The simulated faults showed no single point of failure, but they can miss one. nines spof tests every machine and site.")
 	}
 	return paragraph(v.pointsSentence(points, v.list), v.podOutages())
 }

@@ -69,6 +69,10 @@ func downtimeSecondsEach(m year.Mode) float64 { return 60 * m.BadMinutes.Value /
 // failsUntilRepair reports whether requests fail for the whole duration of a failure mode, so that duration
 // times failing share is about the downtime of one occurrence.
 func failsUntilRepair(m year.Mode) bool {
+	machinesDiffer := m.Machines > 1 && len(m.SinglePoints) > 0 && !isSinglePoint(m)
+	if machinesDiffer { // no single occurrence resembles the mean
+		return false
+	}
 	const mismatchMax = 0.25 // heuristic: close enough for a mental check
 	return math.Abs(float64(m.Seconds*m.Failing)-downtimeSecondsEach(m)) <= mismatchMax*downtimeSecondsEach(m)
 }

@@ -85,7 +85,7 @@ var major = []entry{
 	},
 	{
 		code: NoRestartPolicy, direction: Optimistic,
-		text: "The result assumes that {names} {starts|start} again after a reboot, which under Docker needs a restart policy (none is set).",
+		text: "The result assumes that {names} {starts|start} again after a reboot, as in Kubernetes; under Docker, add a restart policy.",
 	},
 	{code: Difference, text: "{names} {differs|differ} from real {1}. {2}"},
 	{

@@ -54,9 +54,9 @@ func (l List) OfScenario() List {
 // shows beside each file.
 func (l List) OnPage() List { return l.Without(DoubtfulData, GuessedEncoding) }
 
-// MajorOptimistic returns the major caveats by which the real system may do worse than the model.
-func (l List) MajorOptimistic() List {
-	return l.filter(func(c Caveat) bool { return c.isMajor() && c.Direction == Optimistic })
+// MayBeWorse returns the major caveats by which the real system may do worse than the model.
+func (l List) MayBeWorse() List {
+	return l.filter(func(c Caveat) bool { return c.isMajor() && c.Direction != Pessimistic })
 }
 
 // filter returns nil if it keeps nothing.
