@@ -60,7 +60,7 @@ var numbersAndVerdicts = regexp.MustCompile(`\d+([.,]\d+)*(e-\d+)?%?|\b(ms|met|m
 
 // shownIn returns the numbers and verdicts of an answer, in order, without the names of files below it.
 func shownIn(text string) []string {
-	return numbersAndVerdicts.FindAllString(regexp.MustCompile(`\n(figure|kept by|made by) `).Split(text, 2)[0], -1)
+	return numbersAndVerdicts.FindAllString(regexp.MustCompile(`\n(figure|kept by|made by|report ) `).Split(text, 2)[0], -1)
 }
 
 // holdsColumns tells whether a table has all cells of a stored one. Early releases wrote the
@@ -87,7 +87,9 @@ func holdsColumns(table, stored []byte) bool {
 
 // A program that knows no system, fault or measure can neither decode nor simulate, and still shows the same.
 func TestFrozenAnswers(t *testing.T) {
-	for command, table := range map[string]string{"year": "risks.csv", "find": "frontier.csv", "spof": "losses.csv", "most": "capacity.csv", "curves": "nines.csv"} {
+	for command, table := range map[string]string{
+		"year": "risks.csv", "review": "risks.csv", "find": "frontier.csv", "spof": "losses.csv", "most": "capacity.csv", "curves": "nines.csv",
+	} {
 		eachAnswer(t, command, func(t *testing.T, dir string, stored map[string][]byte) {
 			registry, want := new(experiments.Registry), string(stored["stdout.txt"])
 			out := t.TempDir()

@@ -57,6 +57,12 @@ func TestFrozenAnswersKeepTheirCaveats(t *testing.T) {
 	}
 }
 
+func TestFrozenReviewKeepsItsRemedyAndCaveats(t *testing.T) {
+	const dir = "testdata/_frozen/v1.1.0/review-remedy"
+	facts := []string{"3 hosts", "health check", "automatic failover", "No workload reaches", "restart policy", "no failure rate"}
+	mentions(t, "explain", opened(t, systems.Builtin(), "explain", dir), facts)
+}
+
 func TestFrozenShardsOfYearsMerge(t *testing.T) {
 	whole, merged := filepath.Join(frozenOne, "curves-whole"), filepath.Join(t.TempDir(), "out")
 	out, _ := endsWith(t, cli.Failed, systems.Builtin(), "merge", frozenOne+"/shards/2", frozenOne+"/shards/1", "-o", merged)

@@ -36,6 +36,7 @@ var frozenRuns = map[string]string{
 	"aaf01aa3": "b20cbfdf79848675b2500a0b43dcd1d9aa1af7d490c8860b7302e7fc03817b87",
 	"v0.17.0":  "b62f5794774bae3a31b9313522f7f3269eae164920d53b8fd6a2b2fa554232c7",
 	"084d6dbe": "e5806b907b47fc9eda8113c632624fad83a3844d038ec286426fdf5352929195",
+	"v1.1.0":   "205a72c766a77bc00194543533ae6c43c5fd50e5ef68ddb310640e392b570888",
 }
 
 // thawRuns unpacks the folders of a release, and returns where they are.
@@ -230,8 +231,9 @@ func plotsAsStored(t *testing.T, registry *experiments.Registry, dir string, sto
 	if !slices.Equal(verdictOnPage.FindAllString(was, -1), verdictOnPage.FindAllString(is, -1)) {
 		t.Errorf("the page has the verdicts %v, and had %v", verdictOnPage.FindAllString(is, -1), verdictOnPage.FindAllString(was, -1))
 	}
-	if !strings.Contains(inReleasedWords(conclusionOnPage.FindString(is)), conclusionOnPage.FindString(was)) {
-		t.Errorf("the page concludes %s, and concluded %s", conclusionOnPage.FindString(is), conclusionOnPage.FindString(was))
+	concludes, concluded := conclusionOnPage.FindString(is), conclusionOnPage.FindString(was)
+	if concludes != concluded && !strings.Contains(inReleasedWords(concludes), concluded) {
+		t.Errorf("the page concludes %s, and concluded %s", concludes, concluded)
 	}
 	// The ninth digit of a stored number is rounded, which shows in another unit.
 	same := func(x, y float64) bool { return x == y || math.Abs(x-y) <= 2e-8*math.Abs(x) }
