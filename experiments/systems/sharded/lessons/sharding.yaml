@@ -1,5 +1,5 @@
 title: What do more shards buy, and what do they cost?
-conclusion: "Sixteen shards served {sixteen: goodput(even)} reads/s ({sixteen: goodput(skewed)} with a hot key), and one shard {one: goodput(even)}. But with outages, {sixteen: yield(wide)} of transactions succeeded on sixteen shards, and {one: yield(wide)} on one."
+conclusion: "Sixteen shards served {sixteen: goodput(even)} reads/s ({sixteen: goodput(skewed)} with a hot key), and one shard {one: goodput(even)}. But with outages, {sixteen: yield(wide)} of transactions succeeded on sixteen, and {one: yield(wide)} on one."
 lesson: |
   The scenario has three stores. Each has 1, 4 or 16 shards, depending on the
   variant.
