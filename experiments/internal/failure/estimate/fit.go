@@ -110,9 +110,24 @@ func (f *fit) stratify(points []point, groups int) {
 	if groups == 1 || slices.Min(counts) < 2 {
 		return
 	}
+	variances := make([]float64, groups)
 	for i := range points {
 		n := counts[points[i].group]
 		f.errors[i] = float64((f.errors[i] - sums[points[i].group]/n) * math.Sqrt(n/(n-1)))
+		variances[points[i].group] += float64(f.errors[i] * f.errors[i])
 	}
-	f.freedom -= float64(groups - 1)
+	f.freedom = min(f.freedom-float64(groups-1), effectiveFreedom(variances, counts))
+}
+
+// effectiveFreedom returns the degrees of freedom of a sum of the groups' variances (Welch–Satterthwaite).
+// Samples of a group that never causes downtime say nothing about the variance of one that does.
+func effectiveFreedom(variances, counts []float64) float64 {
+	var sum, squares float64
+	for g, v := range variances {
+		sum, squares = sum+v, squares+float64(v*v)/(counts[g]-1)
+	}
+	if squares == 0 {
+		return math.Inf(1)
+	}
+	return float64(sum*sum) / squares
 }
