@@ -7,13 +7,6 @@ import (
 	"nines/experiments/stats"
 )
 
-// A partial outage is attributed to an unreplicated process only if its host stands out from the other
-// machines. Both margins are heuristics against sampling noise.
-const (
-	noticeableErrorRate = 0.01
-	standsOutFactor     = 2
-)
-
 // machineTrials is what the trials of a mode have shown about one machine.
 type machineTrials struct{ untilRepair, wholeFaults estimate.Period }
 
@@ -46,15 +39,15 @@ func singlePoints(lines []*estimate.Line) map[string]float64 {
 	}
 	points := make(map[string]float64)
 	for machine, t := range trials {
-		rate := min(t.untilRepair.ErrorRate(), 1)
-		standsOut := rate-noticeableErrorRate >= float64(standsOutFactor*leastRate)
-		// A fault can end before a steady state. A replicated system might then still have failed over.
-		isShortOutage := t.untilRepair.Seconds == 0 && t.wholeFaults.ErrorRate() >= judge.StoppingShare
-		switch {
-		case rate >= judge.StoppingShare, machine.HostsSole && standsOut:
-			points[machine.Name] = stats.Round(rate)
-		case machine.HostsSole && isShortOutage:
-			points[machine.Name] = 1
+		loss := judge.MachineLoss{
+			Unreplicated:       machine.HostsSole,
+			ReachedSteadyState: t.untilRepair.Seconds > 0,
+			SteadyErrorRate:    min(t.untilRepair.ErrorRate(), 1),
+			MeanErrorRate:      t.wholeFaults.ErrorRate(),
+			PeerErrorRate:      leastRate,
+		}
+		if loss.IsSinglePoint() {
+			points[machine.Name] = stats.Round(loss.LastingErrorRate())
 		}
 	}
 	if len(points) == 0 {

@@ -94,27 +94,30 @@ func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.G
 	}
 }
 
-// lastingShare returns the share of requests that keep failing until a single fault is repaired. A short
-// fault on a system's only machine may end before that share is measured; it counts as 1 if nearly all of
-// its duration was downtime.
-func lastingShare(m year.Mode) float64 {
+// lossIn describes the average machine of a failure mode. Mode.SinglePoints has those that differ from it.
+func lossIn(m year.Mode) judge.MachineLoss {
 	if !m.Tried || !isOneFault(m) {
-		return 0
+		return judge.MachineLoss{}
 	}
-	unmeasured := m.Failing == 0 && m.Sole && m.Seconds > 0
-	if unmeasured && downtimeSecondsEach(m) >= judge.StoppingShare*m.Seconds {
-		return 1
+	loss := judge.MachineLoss{
+		Unreplicated:       m.Sole || isOnlyPod(m),
+		Replaced:           !m.Sole && isOnlyPod(m),
+		ReachedSteadyState: m.Failing != 0, // stored results have 0 for an unmeasured rate, too
+		SteadyErrorRate:    m.Failing,
 	}
-	return m.Failing
+	if m.Seconds > 0 {
+		loss.MeanErrorRate = downtimeSecondsEach(m) / m.Seconds
+	}
+	return loss
 }
 
-// isSinglePoint reports whether a failure mode shows a single point of failure: one machine without which
-// nearly all requests fail, or an unreplicated machine that a noticeable share of the requests needs.
+// lastingShare returns the share of requests that keep failing until a single fault is repaired.
+func lastingShare(m year.Mode) float64 { return lossIn(m).LastingErrorRate() }
+
+// isSinglePoint reports whether the average machine of a failure mode is a single point of failure.
 func isSinglePoint(m year.Mode) bool {
-	share, isAlone := lastingShare(m), m.Sole || isOnlyPod(m)
 	hitsOneMachine := m.System != "" && m.AtOnce == 0
-	causesOutage := share >= judge.StoppingShare || isAlone && share >= minorShare
-	return hitsOneMachine && causesOutage
+	return hitsOneMachine && lossIn(m).IsSinglePoint()
 }
 
 // hasSinglePoint reports whether all or some of a failure mode's machines are single points of failure.

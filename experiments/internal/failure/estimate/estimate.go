@@ -22,7 +22,7 @@ type Line struct {
 	*Row
 	Often modes.Frequency
 	Downtime
-	Share float64 // of the requests that fail in its lasting state
+	Share float64 // of the requests that failed in the sampled steady states; see also ErrorRate
 
 	// What further work could take away, in minutes a year.
 	Needed      int           // samples, with which the bounds for few of them go
