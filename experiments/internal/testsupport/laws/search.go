@@ -5,7 +5,6 @@ import (
 	"iter"
 	"math/rand/v2"
 	"slices"
-	"strings"
 
 	"nines/sim"
 )
@@ -55,7 +54,7 @@ func (s *Suite) guesses(k *key, settable func(*key) bool) iter.Seq[*witness] {
 				return
 			}
 		}
-		for _, w := range s.levelled(k, starts, siblings) {
+		for _, w := range s.fromRecipe(k, starts, siblings) {
 			if !yield(&w) {
 				return
 			}
@@ -77,17 +76,34 @@ func (s *Suite) guesses(k *key, settable func(*key) bool) iter.Seq[*witness] {
 	}
 }
 
-// levelled returns guesses for the read-level or write-level of a call. Chance would rarely bring
-// together a store with levels, one of its levels, and the right operation.
-func (s *Suite) levelled(k *key, starts []witness, siblings []*key) (all []witness) {
-	verb, isLevel := strings.CutSuffix(k.Name, "-level")
-	if !isLevel || !slices.Contains(s.guests, "quorum") {
+// A recipe is a setting in which a key of a call acts, and which chance would rarely bring together.
+type recipe struct {
+	value    string
+	callee   string            // the kind of the helper; "" for the usual one
+	siblings map[string]string // values, by the name of the key
+}
+
+// recipes are listed by the name of the key.
+var recipes = map[string]recipe{
+	"read-level":    {value: "one", callee: "quorum", siblings: map[string]string{"do": "read"}},
+	"write-level":   {value: "one", callee: "quorum", siblings: map[string]string{"do": "write"}},
+	"retry-refused": {value: "true", siblings: map[string]string{"retry": "{}", "breaker": "{minimum-calls: 1}"}},
+	"tcp":           {value: "{user-timeout: 20ms}", siblings: map[string]string{"timeout": "2s"}},
+}
+
+// fromRecipe returns a guess for each weather, if the key has a recipe.
+func (s *Suite) fromRecipe(k *key, starts []witness, siblings []*key) (all []witness) {
+	r, known := recipes[k.Name]
+	lacksCallee := r.callee != "" && !slices.Contains(s.guests, r.callee)
+	if !known || lacksCallee {
 		return nil
 	}
 	for _, w := range starts {
-		w.otherKind, w.choice = "quorum", choice{k, "one"}
-		if i := slices.IndexFunc(siblings, func(other *key) bool { return other.Name == "do" }); i >= 0 {
-			w.beside = []choice{{siblings[i], verb}}
+		w.otherKind, w.choice = cmp.Or(r.callee, w.otherKind), choice{k, r.value}
+		for _, other := range siblings {
+			if value, needed := r.siblings[other.Name]; needed {
+				w.beside = append(w.beside, choice{other, value})
+			}
 		}
 		all = append(all, w)
 	}
