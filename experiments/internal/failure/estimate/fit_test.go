@@ -2,6 +2,7 @@ package estimate
 
 import (
 	"math"
+	"slices"
 	"testing"
 )
 
@@ -26,6 +27,23 @@ func TestOnlyGroupsThatVaryAddDegreesOfFreedom(t *testing.T) {
 		}
 		if got := fitOf(points, len(c.downtimes), 60).freedom; !(math.Abs(got-c.want) < 1e-9) {
 			t.Errorf("%s: %v degrees of freedom, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestRoundingIsNoVariance(t *testing.T) {
+	for perGroup := 2; perGroup <= 12; perGroup++ {
+		for _, downtimes := range [][3]float64{{0, 0, 0.1}, {0, 7.3, 1800}, {1.0 / 3, 2.0 / 7, 86400}} {
+			var points []point
+			for group, seconds := range downtimes {
+				p := point{weight: 1 / float64(perGroup*len(downtimes)), group: group}
+				p.Seconds = seconds
+				points = append(points, slices.Repeat([]point{p}, perGroup)...)
+			}
+			want := float64(len(points) - len(downtimes))
+			if got := fitOf(points, len(downtimes), 60).freedom; got != want {
+				t.Errorf("%d samples each of %v: %v degrees of freedom, want %v", perGroup, downtimes, got, want)
+			}
 		}
 	}
 }
