@@ -39,15 +39,15 @@ func singlePoints(lines []*estimate.Line) map[string]float64 {
 	}
 	points := make(map[string]float64)
 	for machine, t := range trials {
-		loss := judge.MachineLoss{
+		impact := judge.FailureImpact{
 			Unreplicated:       machine.HostsSole,
 			ReachedSteadyState: t.untilRepair.Seconds > 0,
 			SteadyErrorRate:    min(t.untilRepair.ErrorRate(), 1),
 			MeanErrorRate:      t.wholeFaults.ErrorRate(),
 			PeerErrorRate:      leastRate,
 		}
-		if loss.IsSinglePoint() {
-			points[machine.Name] = stats.Round(loss.LastingErrorRate())
+		if impact.IsSinglePoint() {
+			points[machine.Name] = stats.Round(impact.LastingErrorRate())
 		}
 	}
 	if len(points) == 0 {

@@ -94,30 +94,30 @@ func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.G
 	}
 }
 
-// lossIn describes the average machine of a failure mode. Mode.SinglePoints has those that differ from it.
-func lossIn(m year.Mode) judge.MachineLoss {
+// impactOf describes the average machine of a failure mode. Mode.SinglePoints has those that differ from it.
+func impactOf(m year.Mode) judge.FailureImpact {
 	if !m.Tried || !isOneFault(m) {
-		return judge.MachineLoss{}
+		return judge.FailureImpact{}
 	}
-	loss := judge.MachineLoss{
+	impact := judge.FailureImpact{
 		Unreplicated:       m.Sole || isOnlyPod(m),
 		Replaced:           !m.Sole && isOnlyPod(m),
 		ReachedSteadyState: m.Failing != 0, // stored results have 0 for an unmeasured rate, too
 		SteadyErrorRate:    m.Failing,
 	}
 	if m.Seconds > 0 {
-		loss.MeanErrorRate = downtimeSecondsEach(m) / m.Seconds
+		impact.MeanErrorRate = downtimeSecondsEach(m) / m.Seconds
 	}
-	return loss
+	return impact
 }
 
 // lastingShare returns the share of requests that keep failing until a single fault is repaired.
-func lastingShare(m year.Mode) float64 { return lossIn(m).LastingErrorRate() }
+func lastingShare(m year.Mode) float64 { return impactOf(m).LastingErrorRate() }
 
 // isSinglePoint reports whether the average machine of a failure mode is a single point of failure.
 func isSinglePoint(m year.Mode) bool {
 	hitsOneMachine := m.System != "" && m.AtOnce == 0
-	return hitsOneMachine && lossIn(m).IsSinglePoint()
+	return hitsOneMachine && impactOf(m).IsSinglePoint()
 }
 
 // hasSinglePoint reports whether all or some of a failure mode's machines are single points of failure.

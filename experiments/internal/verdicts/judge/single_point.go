@@ -7,9 +7,9 @@ const (
 	standsOutFactor     = 2
 )
 
-// MachineLoss is what the trials of a yearly estimate have shown about the failure of one machine.
+// FailureImpact is what the trials of a yearly estimate have shown about the failure of one machine.
 // Its error rates are shares of all requests.
-type MachineLoss struct {
+type FailureImpact struct {
 	Unreplicated bool // no other running process can take over its work
 	Replaced     bool // a scheduler starts another process before the repair
 
@@ -21,18 +21,18 @@ type MachineLoss struct {
 
 // LastingErrorRate returns the share of requests that keep failing until the repair. A fault can end before
 // a steady state. Its outage then counts as lasting only if no failover or replacement could have ended it.
-func (l MachineLoss) LastingErrorRate() float64 {
-	onlyRepairHelps := l.Unreplicated && !l.Replaced
-	if !l.ReachedSteadyState && onlyRepairHelps && l.MeanErrorRate >= StoppingShare {
+func (f FailureImpact) LastingErrorRate() float64 {
+	onlyRepairHelps := f.Unreplicated && !f.Replaced
+	if !f.ReachedSteadyState && onlyRepairHelps && f.MeanErrorRate >= StoppingShare {
 		return 1
 	}
-	return l.SteadyErrorRate
+	return f.SteadyErrorRate
 }
 
 // IsSinglePoint reports whether nearly all requests need the machine, or whether it is unreplicated and a
 // noticeable share of them does.
-func (l MachineLoss) IsSinglePoint() bool {
-	rate := l.LastingErrorRate()
-	standsOut := rate-noticeableErrorRate >= float64(standsOutFactor*l.PeerErrorRate)
-	return rate >= StoppingShare || l.Unreplicated && standsOut
+func (f FailureImpact) IsSinglePoint() bool {
+	rate := f.LastingErrorRate()
+	standsOut := rate-noticeableErrorRate >= float64(standsOutFactor*f.PeerErrorRate)
+	return rate >= StoppingShare || f.Unreplicated && standsOut
 }
