@@ -83,7 +83,7 @@ type recipe struct {
 	siblings map[string]string // values, by the name of the key
 }
 
-// recipes are listed by the name of the key.
+// recipes are listed by the name of a call policy. They do not apply to a kind's own key of that name.
 var recipes = map[string]recipe{
 	"read-level":    {value: "one", callee: "quorum", siblings: map[string]string{"do": "read"}},
 	"write-level":   {value: "one", callee: "quorum", siblings: map[string]string{"do": "write"}},
@@ -95,7 +95,7 @@ var recipes = map[string]recipe{
 func (s *Suite) fromRecipe(k *key, starts []witness, siblings []*key) (all []witness) {
 	r, known := recipes[k.Name]
 	lacksCallee := r.callee != "" && !slices.Contains(s.guests, r.callee)
-	if !known || lacksCallee {
+	if !known || !isPolicy(k.Param) || lacksCallee {
 		return nil
 	}
 	for _, w := range starts {
