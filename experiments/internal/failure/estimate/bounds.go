@@ -33,6 +33,20 @@ func (l *Line) boundUntried() {
 	for g := range l.Lacking {
 		l.Lacking[g] = float64(l.Lacking[g] * l.Untried)
 	}
+	if l.rateIsSampled() {
+		l.Above = Hypot(float64(l.Untried*countMargin(l.Often.RateError)), l.minutes(StandardErrors*l.Often.LengthError))
+	}
+}
+
+// rateIsSampled reports whether its frequency was counted in the random fault schedule, which may have had
+// fewer or shorter incidents than an average one. The rate of a single fault is known exactly.
+func (l *Line) rateIsSampled() bool { return l.Class == nil || l.Along != nil }
+
+// countMargin returns by what share the mean of a Poisson count may exceed the count, given its relative
+// standard error. It is the upper end of the score interval, which holds for small counts too.
+func countMargin(relativeError float64) float64 {
+	half := float64(StandardErrors * relativeError / 2)
+	return float64(2 * half * (half + Hypot(1, half)))
 }
 
 // boundLengths takes as wholly bad the groups of targets without a sample, and the time by which

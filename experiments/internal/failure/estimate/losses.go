@@ -24,6 +24,10 @@ func Losses(lines []*Line, confidence float64) Interval {
 			low = float64(each * (1 - stats.AtMost(n-lossy, n, (1+confidence)/2)))
 			high = float64(each * stats.AtMost(lossy+unknown, n, (1+confidence)/2))
 		}
+		if l.rateIsSampled() {
+			factor := 1 + countMargin(l.Often.RateError) // the score interval is symmetric on a log scale
+			low, high = low/factor, float64(high*factor)
+		}
 		perYear := l.Often.PerYear
 		value, below, above = value+float64(perYear*mean), Hypot(below, perYear*max(0, mean-low)), Hypot(above, perYear*max(0, high-mean))
 	}
