@@ -12,6 +12,7 @@ import (
 	"nines/experiments/figures"
 	"nines/plots"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // flagValue is what a flag takes.
@@ -97,6 +98,17 @@ func namesFlag(to *[]string) flagValue {
 		err := nameFlag(&one).take(text)
 		*to = append(*to, one)
 		return err
+	}}
+}
+
+// filesFlag takes the name of an input file each time that it is given. A repeated name counts once.
+func filesFlag(to *[]string) flagValue {
+	return flagValue{"FILE", "", func(name string) error {
+		if name == "" {
+			return errors.New("want the name of a file")
+		}
+		*to = words.Once(*to, name)
+		return nil
 	}}
 }
 

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer"
@@ -22,10 +23,11 @@ import (
 // importing is one invocation of import.
 type importing struct {
 	*app
-	output, with string
-	profiles     []string
-	environment  string
-	force        bool
+	output      string
+	with        []string // corrections files; a later one overrides an earlier one
+	profiles    []string
+	environment string
+	force       bool
 }
 
 func (a *app) importCommand() *cobra.Command {
@@ -62,7 +64,7 @@ directory too.`,
 	}
 	flags := command.Flags()
 	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
-	flags.Var(textFlag(&m.with, "FILE", "", "the name of a file"), "with", "apply the corrections in this file to the imported scenario")
+	flags.Var(filesFlag(&m.with), "with", "apply the corrections in this file to the imported scenario (repeatable)")
 	flags.Var(namesFlag(&m.profiles), "profile", "also import the services of this Compose profile (repeatable)")
 	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "import this environment instead of production")
 	flags.BoolVar(&m.force, "force", false, "overwrite the output file if it exists")
@@ -76,7 +78,7 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	sources := input.Sources{Profiles: m.profiles, Environment: m.environment, OwnFiles: []string{m.with, m.output}}
+	sources := input.Sources{Profiles: m.profiles, Environment: m.environment, OwnFiles: append([]string{m.output}, m.with...)}
 	p := m.newProgress("megabytes", 0)
 	err = sources.ReadPaths(paths, m.in, func(done, total int64) { p.update(done>>20, total>>20) })
 	if p.end(); err != nil {
@@ -110,24 +112,41 @@ func (m *importing) options(paths []string) (importer.Options, error) {
 		m.output = ""
 	}
 	o := importer.Options{Registry: m.registry, Name: cmp.Or(untrusted.Path(m.output), "imported"), Environment: m.environment}
-	if err := m.checkOutput(append([]string{m.with}, paths...)); err != nil || m.with == "" {
+	if err := m.checkOutput(slices.Concat(m.with, paths)); err != nil {
 		return o, err
 	}
-	if m.with == stdin {
-		return o, misused("--with needs a file")
+	var corrections []document.Entry
+	for _, name := range m.with {
+		entries, err := m.readCorrections(name)
+		if err != nil {
+			return o, err
+		}
+		corrections = append(corrections, entries...)
 	}
-	raw, err := readFile(m.with)
-	if err != nil || isOnlyComments(raw) {
-		return o, err
-	}
-	corrections, err := document.Parse(untrusted.Path(m.with), raw)
-	if err != nil {
-		return o, err
-	}
-	if o.Corrections = corrections.Root; corrections.Warning != "" {
-		m.printWarnings(corrections.Name + ": " + corrections.Warning)
+	if corrections != nil {
+		o.Corrections = document.NewMap(corrections...)
 	}
 	return o, nil
+}
+
+func (m *importing) readCorrections(name string) ([]document.Entry, error) {
+	if name == stdin {
+		return nil, misused("--with needs a file")
+	}
+	raw, err := readFile(name)
+	if err != nil || isOnlyComments(raw) {
+		return nil, err
+	}
+	file, err := document.Parse(untrusted.Path(name), raw)
+	if err != nil {
+		return nil, err
+	}
+	if file.Warning != "" {
+		m.printWarnings(file.Name + ": " + file.Warning)
+	}
+	var r document.Reader
+	entries := r.Entries(file.Root)
+	return entries, r.Err()
 }
 
 func (m *importing) checkOutput(inputs []string) error {
@@ -143,15 +162,22 @@ func (m *importing) checkOutput(inputs []string) error {
 	} else if err != nil {
 		return misused("%w", err)
 	}
-	for _, path := range inputs {
-		if read, err := os.Stat(path); err == nil && os.SameFile(there, read) {
-			return misused("%s is an input too: name another file with -o", name)
-		}
+	if includesFile(inputs, m.output) {
+		return misused("%s is an input too: name another file with -o", name)
 	}
 	if there.Mode().Type()&^fs.ModeSymlink == 0 && !m.force {
 		return misused("%s already exists: add --force to replace it\nto keep your edits across imports, put them in a separate file and pass it with --with", name)
 	}
 	return nil
+}
+
+// includesFile reports whether one of the paths leads to the named file.
+func includesFile(paths []string, name string) bool {
+	wanted, err := os.Stat(name)
+	return err == nil && slices.ContainsFunc(paths, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && os.SameFile(wanted, info)
+	})
 }
 
 // check runs the scenario. If that is not possible, the scenario is still of use.

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -30,7 +29,11 @@ func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 	if len(answer.Questions) == 0 {
 		return
 	}
-	again := slices.Concat([]string{"import"}, paths, []string{"--with", cmp.Or(m.with, name), "-o", m.output, "--force"})
+	again := append([]string{"import"}, paths...)
+	for _, corrections := range m.with {
+		again = append(again, "--with", corrections)
+	}
+	again = append(again, "--with", name, "-o", m.output, "--force")
 	for _, profile := range m.profiles {
 		again = append(again, "--profile", profile)
 	}
@@ -41,7 +44,7 @@ func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 	if slices.Contains(paths, stdin) {
 		command = "(the same input) | " + command
 	}
-	if err := atomicfile.Write(name, []byte(answer.QuestionsText(command, m.with))); err != nil {
+	if err := atomicfile.Write(name, []byte(answer.QuestionsText(command))); err != nil {
 		m.printWarnings("the questions were not written: " + inWords(err))
 		return
 	}
@@ -54,7 +57,7 @@ func (m *importing) questionsLine(answer *present.Imported) string {
 	switch {
 	case !answer.QuestionsKept:
 		return name + " (fill in the unknowns, then pass it with --with)"
-	case m.with == "":
+	case !includesFile(m.with, answer.QuestionsFile):
 		return name + " (kept; pass it with --with to apply its answers)"
 	}
 	return name + " (kept)"

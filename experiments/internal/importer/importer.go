@@ -116,7 +116,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	out.Notes = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...)
 	out.Guesses = d.guessesIn(tree)
-	out.Unknown = m.unknowableProperties()
+	out.Unknown = m.unknowableProperties(corrections)
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.totalRate = d.entries, m.Requests()
 	if out.file != nil {

@@ -14,15 +14,12 @@ import (
 const questionColumns = 96
 
 // QuestionsText returns the contents of the questions file. command is the import command that applies the
-// answers, and corrections is the user's existing corrections file, or "". Prose lines start with ##, so the file
-// remains valid YAML if the user uncomments every line.
-func (m *Imported) QuestionsText(command, corrections string) string {
+// answers. Prose lines start with ##, so the file remains valid YAML if the user uncomments every line.
+func (m *Imported) QuestionsText(command string) string {
 	var b strings.Builder
 	b.WriteString("## Questions that the imported files leave open, most important first. Each answer is a guess:\n")
 	b.WriteString("## correct it, remove the # before it, and import again. This file is never overwritten.\n")
-	if corrections != "" {
-		fmt.Fprintf(&b, "## Copy the answers to your corrections, %q.\n", corrections)
-	}
+	b.WriteString("## Each import starts afresh, so add a --with for any other corrections file that you have.\n")
 	fmt.Fprintf(&b, "##   %s\n", strings.ReplaceAll(command, "\n", "\n## "))
 	if open := len(m.blocking()); open > 0 {
 		fmt.Fprintf(&b, "## nines cannot report that the design passes until %s answered.\n", words.Agree(open, "question 1 is", fmt.Sprintf("questions 1 to %d are", open)))
