@@ -12,7 +12,6 @@ import (
 	"nines/experiments/figures"
 	"nines/plots"
 	"nines/sim"
-	"nines/sim/words"
 )
 
 // flagValue is what a flag takes.
@@ -101,13 +100,13 @@ func namesFlag(to *[]string) flagValue {
 	}}
 }
 
-// filesFlag takes the name of an input file each time that it is given. A repeated name counts once.
+// filesFlag takes the name of an input file each time that it is given.
 func filesFlag(to *[]string) flagValue {
 	return flagValue{"FILE", "", func(name string) error {
 		if name == "" {
 			return errors.New("want the name of a file")
 		}
-		*to = words.Once(*to, name)
+		*to = append(*to, name)
 		return nil
 	}}
 }

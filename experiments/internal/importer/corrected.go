@@ -57,11 +57,6 @@ func newCorrection(path []string, value *document.Node) correction {
 	return c
 }
 
-// setsFailureRate reports whether the correction says how often a fault occurs.
-func (c correction) setsFailureRate() bool {
-	return c.path[0] == "faults" && slices.Contains([]string{"life", "every", "availability"}, c.path[len(c.path)-1])
-}
-
 var namePattern = regexp.MustCompile(`[\pL\pN_-]+`)
 
 // namesIn returns the words of a value, such as db in each(db) or db.2.

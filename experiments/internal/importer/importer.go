@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/verdicts/caveat"
@@ -116,7 +117,11 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	out.Notes = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...)
 	out.Guesses = d.guessesIn(tree)
-	out.Unknown = m.unknowableProperties(corrections)
+	out.Unknown = m.unknowableProperties()
+	hasFailureRates := out.file != nil && slices.ContainsFunc(out.file.Scenarios()[0].Faults, modes.IsRisk)
+	if !hasFailureRates {
+		out.Unknown = append(out.Unknown, "failure rates")
+	}
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.totalRate = d.entries, m.Requests()
 	if out.file != nil {

@@ -181,7 +181,7 @@ func getsRequests(s *callgraph.System) bool {
 }
 
 // unknowableProperties lists the properties that this kind of input cannot reveal, for the report.
-func (m *model) unknowableProperties(c correctionList) []string {
+func (m *model) unknowableProperties() []string {
 	all := []string{"queues", "pools", "breakers", "fallbacks"}
 	if m.Traces > 0 {
 		all = append(all, "timeouts, retries and optional calls where no traced call failed")
@@ -193,9 +193,6 @@ func (m *model) unknowableProperties(c correctionList) []string {
 	}
 	if slices.ContainsFunc(m.Entries, lacksSamplingRate) {
 		all = append(all, "the trace sampling rate")
-	}
-	if !slices.ContainsFunc(c, correction.setsFailureRate) {
-		all = append(all, "failure rates")
 	}
 	return all
 }
