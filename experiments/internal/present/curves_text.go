@@ -221,7 +221,7 @@ func (c *Curves) allowanceNote(points []YearPoint, unit string) string {
 	var why string
 	for _, p := range points {
 		if hasModes := p.Result != nil && len(p.Modes) > 0; hasModes && weight(p) > weight(at) {
-			at, why = p, ", and more only where the downtime is higher"
+			at, why = p, ". They could add more only to configurations that already have more downtime"
 		}
 	}
 	return fmt.Sprintf("Unobserved failures could add up to %s %s for %s%s.",
