@@ -171,6 +171,7 @@ func checkErrors(t *rapid.T, err error) {
 // What is kept of a scenario says what was run: it is read as the same
 // variants, whatever the defaults will be.
 func TestDefaultsAreWrittenOut(t *testing.T) {
+	tier.Middle(t)
 	trees, reg := originals(t), toys()
 	rapid.Check(t, func(t *rapid.T) {
 		tree := rapid.SampledFrom(trees).Draw(t, "tree")

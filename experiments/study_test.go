@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/sim/tier"
 
 	"pgregory.net/rapid"
 )
@@ -39,6 +40,7 @@ func tellStudy(f *experiments.File) string {
 // A study without axes has its variants as points; each point of one with axes
 // is the scenario that its coordinates, given as settings, make.
 func TestAPointIsTheScenarioWithItsCoordinatesSet(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 study:
   variants: {a: {}, b: {load.left.deadline: 3s}}
@@ -68,6 +70,7 @@ study:
 
 // What nobody could run to its end, or read, is refused with the numbers.
 func TestStudiesThatAreTooLarge(t *testing.T) {
+	tier.Middle(t)
 	values := func(n int) string {
 		var list []string
 		for i := range n {

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/param"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // twoSpellings has «synonym|what it stands for» wherever a key or a measure can be named.
@@ -54,6 +55,7 @@ challenge:
 var spelling = regexp.MustCompile(`«(.*?)\|(.*?)»`)
 
 func TestSynonymsChangeNoHash(t *testing.T) {
+	tier.Middle(t)
 	reg := systems.Builtin()
 	want := scenariotest.Decode(t, reg, spelling.ReplaceAllString(twoSpellings, "$2"))
 	texts := []string{spelling.ReplaceAllString(twoSpellings, "$1")}

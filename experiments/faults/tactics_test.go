@@ -126,6 +126,7 @@ func runWith(t *testing.T, registry *experiments.Registry, kind, faults string, 
 
 // Each tactic brings its situation about far more often than the same monkey without it.
 func TestTacticsFollowAnUnknownProtocol(t *testing.T) {
+	tier.Middle(t)
 	const runs = 100
 	under := func(monkey string) *sights {
 		seen := new(sights)

@@ -120,6 +120,7 @@ func same(t *testing.T, what string, got, want map[string]string) {
 // A study gives the same bytes with any number of workers, and in whatever
 // order its runs end.
 func TestWorkersChangeNoByte(t *testing.T) {
+	tier.Middle(t)
 	root := t.TempDir()
 	one := filepath.Join(root, "1")
 	if _, _, err := carry(t, one, run.Options{Workers: 1}, all); err != nil {

@@ -122,6 +122,7 @@ func TestCrashesLoseNothing(t *testing.T) {
 }
 
 func TestAWipeLosesWhatWasConfirmedBeforeIt(t *testing.T) {
+	tier.Middle(t)
 	for _, k := range keepers {
 		t.Run(k.system, func(t *testing.T) {
 			for _, fault := range []string{"amnesia: db, at: 4s", "amnesia: db, at: 4s, for: 500ms"} {

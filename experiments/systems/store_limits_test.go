@@ -12,6 +12,7 @@ import (
 	"nines/experiments/year"
 	"nines/nodes"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // foreseeing are options that have the outlook of their store.
@@ -38,6 +39,7 @@ func inFrontOf(t *testing.T, kind, measure string) *experiments.File {
 }
 
 func TestAStoreThatHidesItsLossesIsNamed(t *testing.T) {
+	tier.Middle(t)
 	for kind, hides := range map[string]bool{"own": true, "register": false, "quorum": false, "raft": false, "service": false} {
 		for _, measure := range []string{"fulfilled", "yield"} {
 			if said := strings.Join(inFrontOf(t, kind, measure).Warnings, " "); strings.Contains(said, "writes that it loses") != (hides && measure == "fulfilled") {

@@ -50,6 +50,7 @@ func TestEveryShippedValueHasAnOrigin(t *testing.T) {
 }
 
 func TestManualCountsTheOrigins(t *testing.T) {
+	tier.Middle(t)
 	manual, err := os.ReadFile("../../docs/evidence/validation.md")
 	if err != nil {
 		t.Fatal(err)

@@ -43,6 +43,7 @@ func studyOnCall(t *testing.T, text string) *year.Study {
 
 // Most of these waits lie in skipped time.
 func TestEarlierPagesSaveBadMinutes(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	fast := studyOnCall(t, fmt.Sprintf(onCall, "slo: 99.9%", ""))
 	// 52s until the alert is active, half a scrape and half an evaluation at most, and the group wait.
@@ -99,6 +100,7 @@ func TestAlertsOnEventsInAYear(t *testing.T) {
 
 // A dead service counts no errors, and a dead monitor pages nobody.
 func TestNobodyEndsWhatNoAlertSees(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	for _, fault := range []string{"kill: web+web.balancer", "kill: db+prometheus"} {
 		text := strings.Replace(fmt.Sprintf(onCall, "slo: 99.9%", ""), "kill: db", fault, 1)

@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"nines/experiments/year"
+	"nines/sim/tier"
 )
 
 // Both scenarios are valid, and easily mean something else than their author thinks.
 func TestRemarksOnWhatIsEasilyMisread(t *testing.T) {
+	tier.Middle(t)
 	const ofSites, ofClients = "each machine fails independently", "100 clients of workload \"users\" sends a request only every 10 s"
 	for _, c := range []struct{ system, load, target, want string }{
 		{"raft", "users: 1", "each(a+b+c)", ofSites},
@@ -34,6 +36,7 @@ func TestRemarksOnWhatIsEasilyMisread(t *testing.T) {
 }
 
 func TestSystemsWithoutRisksAreNamed(t *testing.T) {
+	tier.Middle(t)
 	const design = `
 sites: {east: {a: 2, b: 1}, west: {c: 1}}
 systems: {web: {kind: service, calls: {db: {}}}, db: {kind: register}}
@@ -96,6 +99,7 @@ func TestUnknownRemarkBeginsWithUnknownNote(t *testing.T) {
 }
 
 func TestContainersWithoutARestartPolicyAreNamed(t *testing.T) {
+	tier.Middle(t)
 	const design = `
 systems:
   host: {kind: node-pool, machines: 1}

@@ -60,6 +60,7 @@ func TestRulesOverAYear(t *testing.T) {
 }
 
 func TestAGoalOnTheYieldLeavesTheWorkOut(t *testing.T) {
+	tier.Middle(t)
 	for of, met := range map[year.Subject]bool{year.Yield: true, year.Fulfilled: false, year.Both: false} {
 		if r := judged(t, year.Options{Goal: 0.99, Of: of}, away+orders, "faults.out.for=1d"); r.Met != met || r.Missed == met || !r.Fulfilled.Missed {
 			t.Errorf("subject %d: met %t, missed %t", of, r.Met, r.Missed)

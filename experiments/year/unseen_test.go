@@ -159,6 +159,7 @@ func TestLossesThatComeLate(t *testing.T) {
 
 // Heartbeats make a wait of 100 days too costly. Nothing fails in the days that can be simulated.
 func TestWhatCannotBeAwaitedIsUnknown(t *testing.T) {
+	tier.Middle(t)
 	s := scenario(t, hinted, "systems.db={hint-window: 100d, tombstone-grace: 300d}", "faults.out={life: exponential(10y), repair: 200d}")
 	study, err := year.New(s, year.Options{Goal: 0.999, Work: year.WorkPerSecond / 2})
 	if err == nil {

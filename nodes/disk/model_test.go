@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // The drive of reference D1: 7,200 rpm, 150 MB/s, seeks of 0.8, 5.5 and 13 ms.
@@ -59,6 +60,7 @@ func TestTheMeanRotationalDelayIsHalfATurn(t *testing.T) {
 }
 
 func TestASequentialStreamRunsAtFullSpeed(t *testing.T) {
+	tier.Middle(t)
 	e := sim.New(sim.Options{})
 	d := New(e, "d", Options{Model: Spinning{}})
 	const pieces, piece = 1000, 1 << 20

@@ -10,6 +10,7 @@ import (
 	"nines/nodes/disk"
 	"nines/nodes/nodestest"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // add asks a counter to add one; its answer is the sum.
@@ -72,6 +73,7 @@ func (f *failures) Errorf(format string, args ...any) {
 }
 
 func TestABrokenProtocolIsCaught(t *testing.T) {
+	tier.Middle(t)
 	total := uint64(0) // outlives every incarnation and every run
 	one := &counter{}
 	for name, row := range map[string]struct {

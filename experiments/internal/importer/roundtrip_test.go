@@ -203,6 +203,7 @@ func scenarioOf(first *handler) string {
 }
 
 func TestAnArchitectureComesBackFromItsExport(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		first := architecture(t, false)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"nines/experiments/internal/importer"
+	"nines/sim/tier"
 )
 
 // project returns a Compose file with a service on each line.
@@ -159,6 +160,7 @@ func TestWiring(t *testing.T) {
 
 // Each answer closes its own question and no other that blocks, and all of them together leave none.
 func TestAnswersCloseTheirQuestions(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range wirings {
 		t.Run(c.name, func(t *testing.T) {
 			made, _ := imported(t, "", project(c.services))

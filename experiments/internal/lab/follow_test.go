@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/lab/sketch"
+	"nines/sim/tier"
 )
 
 // The load noise keeps other messages in flight all the time.
@@ -55,6 +56,7 @@ func wantSteps(t *testing.T, r *Replay, want ...string) {
 }
 
 func TestAFollowedRequestIsShownAlone(t *testing.T) {
+	tier.Middle(t)
 	s := sitDown(t, partitioned)
 	stops := s.survey().Stops
 
@@ -80,6 +82,7 @@ func TestAFollowedRequestIsShownAlone(t *testing.T) {
 }
 
 func TestFollowingChangesNoRun(t *testing.T) {
+	tier.Middle(t)
 	untoured, _, _ := strings.Cut(partitioned, "tour:")
 	s, plain := sitDown(t, partitioned), sitDown(t, untoured).survey()
 	o := s.survey()

@@ -14,6 +14,7 @@ import (
 	"nines/experiments/internal/lab/glance"
 	"nines/experiments/scenariotest"
 	"nines/nodes/view"
+	"nines/sim/tier"
 )
 
 func lesson(t *testing.T, name string) *student {
@@ -88,6 +89,7 @@ func TestTheLogOnScreenIsThatOfEachMember(t *testing.T) {
 
 // A picture depends on the instant alone, and not on the way there. Messages are those since the last frame.
 func TestGoingBackGivesTheSamePicture(t *testing.T) {
+	tier.Middle(t)
 	moments := map[string]Instant{"raft": 4_500_000, "base": 16e6, "heartbeat": 31_100_000, "raid": 7_400_000, "shop": 7e6}
 	if scenariotest.Long() {
 		moments["breaker"], moments["hdfs"], moments["balancers"], moments["boutique"], moments["split-brain"] = 210e6, 2160e6, 3e6, 19e6, 20e6

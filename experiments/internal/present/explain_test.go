@@ -13,6 +13,7 @@ import (
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/report"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -71,6 +72,7 @@ func firstScreen(t *testing.T, write func(*Page)) string {
 }
 
 func TestKindsBeginWithAScreen(t *testing.T) {
+	tier.Middle(t)
 	c := Catalog{systems.Builtin()}
 	for _, s := range c.Registry.Systems {
 		found := ofKind("system", c.Called(s.Kind))
@@ -84,6 +86,7 @@ func TestKindsBeginWithAScreen(t *testing.T) {
 }
 
 func TestProductsFitOnAScreen(t *testing.T) {
+	tier.Middle(t)
 	c := Catalog{systems.Builtin()}
 	for _, one := range product.All(c.Registry) {
 		found := c.Called(one.Name)

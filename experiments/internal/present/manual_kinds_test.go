@@ -14,6 +14,7 @@ import (
 	"nines/experiments/param"
 	"nines/experiments/systems"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 // reference is what the manual's reference is made from. Its pages say what explain says, but
@@ -195,6 +196,7 @@ func (r reference) kindPage(s *experiments.System) string {
 
 // With -rewrite, a new kind gets its page.
 func TestManualHasAPageForEachKind(t *testing.T) {
+	tier.Middle(t)
 	const folder = docs + "reference/kinds"
 	r := newReference()
 	for _, s := range r.Registry.Systems {

@@ -110,6 +110,7 @@ measure: {to: 10s, report: [linearizable(store)]}
 `
 
 func TestBrokenVariantsAreCaughtInEveryRun(t *testing.T) {
+	tier.Middle(t)
 	const runs = 10
 	for _, broken := range []struct {
 		setting, scenario, story string

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 func shop(t testing.TB) string {
@@ -38,6 +39,7 @@ measure.report=[at-most-once(pay), at-most-once(warehouse), all-or-nothing(order
 
 // The variants keys and two-phase keep every rule, and end every order after healing.
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	text, registry := shop(t), systems.Builtin()
 	c := mutation.Explore(t, 25, 10_000, func(w *mutation.World) string {
 		variants := w.Decode(registry, text, strings.Split(mutation.Choose(trouble, w.Number), "\n")...)

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/systems/service"
 	"nines/nodes"
 	"nines/nodes/messaging/queue"
+	"nines/sim/tier"
 )
 
 // buggy are the options of a queue that makes a mistake whenever it starts.
@@ -39,6 +40,7 @@ func (b buggy) Build(w *experiments.World, name string) experiments.Instance {
 
 // A hunt finds stranded messages by itself, and does not accuse a sound queue that is overloaded.
 func TestHuntFindsStrandedMessages(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {jobs: {kind: queue, visibility: 1s, prefetch: 2, calls: {worker: {}}}, worker: {kind: service, service: 150ms}}
 load: {users: {calls: jobs, open: 5/s}}

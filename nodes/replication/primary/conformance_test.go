@@ -9,10 +9,12 @@ import (
 	"nines/nodes/nodestest"
 	"nines/nodes/replication/primary"
 	"nines/nodes/replication/register"
+	"nines/sim/tier"
 )
 
 // Whatever the options, the protocol bears what every protocol has to bear.
 func TestConformance(t *testing.T) {
+	tier.Middle(t)
 	leased, loose := brisk, brisk
 	leased.Ack, leased.Lease, leased.Fallback = primary.AckAll, 60*ms, 100*ms
 	loose.Ack, loose.Hear, loose.Unfenced, loose.ReadAny = primary.AckNone, primary.HearNone, true, true

@@ -14,6 +14,7 @@ import (
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/golden"
+	"nines/sim/tier"
 
 	"pgregory.net/rapid"
 )
@@ -99,6 +100,7 @@ func TestCachesAreNoOlderThanTheTTL(t *testing.T) {
 // The published arithmetic: a threshold of 3 at 30 s, and a TTL of 60 s, bring
 // clients back after 105 s on average and 150 s at most; at 10 s it is 55 and 90.
 func TestClientsAreBackAsPublished(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range []struct{ interval, mean, most float64 }{{30, 105, 150}, {10, 55, 90}} {
 		const worlds = 300
 		sum, most := 0.0, 0.0

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/internal/course/grade"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 var registry = systems.Builtin()
@@ -86,6 +87,7 @@ func TestEveryLessonHasAQuestionAndAChallenge(t *testing.T) {
 }
 
 func TestChallengesFailAsShippedAndCanBeSolved(t *testing.T) {
+	tier.Middle(t)
 	eachChallenge(t, func(t *testing.T, f *experiments.File) {
 		solutions, _ := attempts(t, f.Name)
 		seeds := uint64(5)

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/year"
+	"nines/sim/tier"
 )
 
 const threeZones = `
@@ -26,6 +27,7 @@ measure: {to: 1m}`
 
 // Each entry fits some design, and gives one that decodes and differs. A search would skip it silently otherwise.
 func TestEachEntryApplies(t *testing.T) {
+	tier.Middle(t)
 	const (
 		machines, zone = "crash: each(it)", "crash: a"
 		pods           = "{kind: service, machines: 3, deploy: {start: 20s, max-unavailable: 100%}}"

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"nines/sim/tier"
 )
 
 const (
@@ -76,6 +78,7 @@ func TestNoManifest(t *testing.T) {
 
 // Each number of each case in turn takes values at the ends of its range.
 func TestExtremesAreAccepted(t *testing.T) {
+	tier.Middle(t)
 	number := regexp.MustCompile(`(?:: '?|sleep )(\d+)`)
 	for _, c := range keyCases {
 		for _, at := range number.FindAllStringSubmatchIndex(c.text, -1) {

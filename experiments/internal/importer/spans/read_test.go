@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"nines/sim/tier"
 )
 
 // read returns what a set makes of some files.
@@ -215,6 +217,7 @@ func word(n int) string {
 }
 
 func TestTooManyPathsAreAllShortened(t *testing.T) {
+	tier.Middle(t)
 	var s Set
 	for i := range OperationsMax + 1 {
 		s.add(Span{Operation: s.operation(Operation{Name: "GET /api/users/" + word(i), Route: "/api/users/{id}/cart"})})

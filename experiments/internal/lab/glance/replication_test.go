@@ -17,6 +17,7 @@ import (
 	"nines/nodes/consensus/raft"
 	"nines/nodes/view"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // replicas is a watched world, with the machines of its first system.
@@ -126,6 +127,7 @@ func TestLogsShowWhatIsOverwritten(t *testing.T) {
 }
 
 func TestLogsAndElectionTimersAgreeWithTheMembers(t *testing.T) {
+	tier.Middle(t)
 	for _, kind := range []string{"raft, snapshots: 10", "paxos, snapshots: 10", "etcd, snapshots: 10", "coordinator"} {
 		r := watchReplicas(t, scenariotest.Decode(t, systems.Builtin(), "sites: {A: 3}\nsystems: {s: {kind: "+kind+"}}\nmeasure: {to: 9s}\n"+
 			"load: {u: {calls: s, open: 20/s, reads: 0%}}\nfaults: {f: {crash: s.leader, at: 3s}}"), "")
@@ -168,6 +170,7 @@ func TestLogsAndElectionTimersAgreeWithTheMembers(t *testing.T) {
 }
 
 func TestHeartbeatsShowEveryMistake(t *testing.T) {
+	tier.Middle(t)
 	for _, detector := range []string{"fixed", "nfd-s", "phi"} {
 		r := watchReplicas(t, lesson(t, "heartbeat", "links.default.loss=10%", "faults.crash.at=600s", "measure.from=0s", "measure.to=620s", "measure.report=[count(mistake)]"), detector)
 		backup, seen, was := r.ids[1], int64(0), view.Gauge{}

@@ -101,6 +101,7 @@ func decoded(t *testing.T, text string) *experiments.File {
 }
 
 func TestWhatStopsIt(t *testing.T) {
+	tier.Middle(t)
 	interim, whole := ask(t, "spof", design)
 	if want := []inquiry.Mark{{"db", "stops"}, {"a", "stops"}}; !slices.Equal(whole.Marks, want) || !slices.Equal(interim[0].Marks, want[:1]) || whole.Tone != inquiry.Bad {
 		t.Errorf("the marks are %v, and at first %v", whole.Marks, interim[0].Marks)
@@ -112,12 +113,14 @@ func TestWhatStopsIt(t *testing.T) {
 }
 
 func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
+	tier.Middle(t)
 	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, `no request reaches "db"`) {
 		t.Errorf("got %+v", whole)
 	}
 }
 
 func TestInterimAnswersChangeNoLoss(t *testing.T) {
+	tier.Middle(t)
 	var results []*spof.Result
 	for _, hear := range []func(*spof.Result){nil, func(*spof.Result) {}} {
 		file := decoded(t, design)
@@ -197,6 +200,7 @@ func TestTheFirstEstimateHasTheOnlyMachine(t *testing.T) {
 }
 
 func TestHowMuchItCarries(t *testing.T) {
+	tier.Middle(t)
 	// A core does 10 requests of 100ms in a second, and the tenth client waits for longer than its deadline.
 	for load, want := range map[string][2]float64{"open: 2/s, arrivals: constant": {9.5, 10}, "closed: {clients: 2}": {9, 9}} {
 		_, whole := ask(t, "most", "systems: {web: {kind: service, service: 100ms}}\nload: {users: {calls: web, "+load+"}}\n"+
@@ -238,6 +242,7 @@ func TestQuestionsWithoutAnswers(t *testing.T) {
 }
 
 func TestImport(t *testing.T) {
+	tier.Middle(t)
 	raw, err := os.ReadFile("../../../../docs/shop-traces.jsonl.gz")
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"nines/experiments/internal/lab/sketch"
+	"nines/sim/tier"
 )
 
 func on(system, do, value string) act { return act{Do: do, Part: "systems." + system, Value: value} }
@@ -45,6 +46,7 @@ func checkEdges(t *testing.T, text string, want map[string]string) {
 }
 
 func TestEdgesSayWhatTakesThem(t *testing.T) {
+	tier.Middle(t)
 	checkEdges(t, plainShop(t), map[string]string{
 		"users": "gateway[50% reads]", "gateway": "orders[each request]catalog[each request]", "catalog": "redis[reads only]db[each request]",
 		"orders": "db[each request]events[publishes]", "events": "worker[each message]", "worker": "db[each request]",
@@ -75,6 +77,7 @@ func TestAServiceOutlivesItsCache(t *testing.T) {
 }
 
 func TestFormsAgreeWithThePicture(t *testing.T) {
+	tier.Middle(t)
 	text := apply(t, gatewayShop(t), act{Do: "set", Part: "systems.events", Key: "groups.api-group.consumers", Value: "2"},
 		act{Do: "set", Part: "systems.orders", Key: "balancer", Value: "caller"}, act{Do: "set", Part: "systems.gateway", Key: "balancers", Value: "2"}).Text
 	for name, want := range map[string][2]string{

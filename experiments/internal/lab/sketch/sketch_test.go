@@ -78,6 +78,7 @@ func TestChangingOneOfSomeCopiedSettings(t *testing.T) {
 }
 
 func TestActions(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range []struct {
 		actions []act
 		want    []string // with a ! before what must be gone
@@ -220,6 +221,7 @@ func TestEachItemServesBehindEachCaller(t *testing.T) {
 }
 
 func TestEachPartOfEachLessonHasAForm(t *testing.T) {
+	tier.Middle(t)
 	for _, name := range []string{"boutique", "shop", "hdfs", "raid", "word-count", "flash-sale"} {
 		source := sketch.Source{Name: name, Text: lesson(name)}
 		for _, p := range look(t, source).Parts {

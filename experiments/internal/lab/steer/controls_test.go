@@ -117,6 +117,7 @@ func shownBy(file *experiments.File) (all []steer.Slider) {
 }
 
 func TestTheCourseNamesItsControlsInBothLanguages(t *testing.T) {
+	tier.Middle(t)
 	for _, name := range course.Lessons {
 		file, err := decode.File(name, []byte(lesson(t, name)), nil, registry)
 		if err != nil {

@@ -24,6 +24,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/systems"
 	"nines/experiments/year"
+	"nines/sim/tier"
 )
 
 // boths returns the texts in a value that the page gets in each language.
@@ -230,6 +231,7 @@ func shortYear(t *testing.T) (all []string) {
 }
 
 func TestAnswersAreTranslated(t *testing.T) {
+	tier.Middle(t)
 	demandChinese(t, quickAnswers(t))
 }
 

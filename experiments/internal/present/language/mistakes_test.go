@@ -12,6 +12,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // said returns the errors of a scenario with their hints, or else its warnings.
@@ -55,6 +56,7 @@ func complaints(t *testing.T) []string {
 }
 
 func TestMistakesAreTranslated(t *testing.T) {
+	tier.Middle(t)
 	for _, text := range complaints(t) {
 		if _, whole := zh.Lookup(text); !whole {
 			t.Errorf("zh lacks:\n< %s", text)

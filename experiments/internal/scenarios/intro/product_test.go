@@ -7,6 +7,7 @@ import (
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // TestFailoverTimes fails the leader at several phases of its heartbeat.
@@ -36,6 +37,7 @@ func TestFailoverTimes(t *testing.T) {
 }
 
 func TestExamplesRun(t *testing.T) {
+	tier.Middle(t)
 	registry := systems.Builtin()
 	examples := map[string]string{}
 	for _, s := range registry.Systems {

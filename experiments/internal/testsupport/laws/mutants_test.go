@@ -13,6 +13,7 @@ import (
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // echo is a kind whose machines answer each request after a delay. It has one bug, or none.
@@ -103,6 +104,7 @@ func problems(registry *experiments.Registry, law experiments.Law) string {
 }
 
 func TestEachLawFindsItsBug(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range []struct {
 		bug  string
 		law  experiments.Law

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 func TestWarningsOfKeysSetInVain(t *testing.T) {
@@ -37,6 +38,7 @@ func TestWarningsOfKeysSetInVain(t *testing.T) {
 
 // A results folder keeps its scenario with all defaults written out.
 func TestLessonsSetNoKeyInVain(t *testing.T) {
+	tier.Middle(t)
 	registry := systems.Builtin()
 	for _, name := range registry.Shipped(experiments.Lessons) {
 		raw, _ := registry.Open(experiments.Lessons, name)

@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"nines/sim/tier"
 )
 
 // mayReadSentences lists the files, and the folders with a final slash, that may look into
@@ -48,6 +50,7 @@ var mayReadSentences = map[string]string{
 // TestNoCodeReadsSentences keeps messages free to be reworded. It goes by syntax alone, so it
 // misses a phrase that is in a variable.
 func TestNoCodeReadsSentences(t *testing.T) {
+	tier.Middle(t)
 	tree, fset, used := os.DirFS("../../../.."), token.NewFileSet(), make(map[string]bool)
 	err := fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/measure"
 )
 
@@ -100,6 +101,7 @@ func wantFate(t *testing.T, o *experiments.Observation, load string, from, to si
 }
 
 func TestWorkIsFollowedToItsEnd(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range fateCases {
 		t.Run(c.name, func(t *testing.T) {
 			s := workScenario(t, c.systems, c.load)
@@ -122,6 +124,7 @@ func TestWorkIsFollowedToItsEnd(t *testing.T) {
 }
 
 func TestLongRunsCountTheSameFates(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range fateCases {
 		s := workScenario(t, c.systems, c.load, "faults.death.for=4s")
 		kept := observeWork(t, s)
