@@ -90,25 +90,19 @@ func textFlag(to *string, kind, initial, wanted string) flagValue {
 	}}
 }
 
-// namesFlag takes a name each time that it is given.
-func namesFlag(to *[]string) flagValue {
-	return flagValue{"NAME", "", func(text string) error {
+// textsFlag takes any text but an empty one, each time that it is given.
+func textsFlag(to *[]string, kind, wanted string) flagValue {
+	return flagValue{kind, "", func(text string) error {
 		var one string
-		err := nameFlag(&one).take(text)
+		err := textFlag(&one, kind, "", wanted).take(text)
 		*to = append(*to, one)
 		return err
 	}}
 }
 
-// filesFlag takes the name of an input file each time that it is given.
-func filesFlag(to *[]string) flagValue {
-	return flagValue{"FILE", "", func(name string) error {
-		if name == "" {
-			return errors.New("want the name of a file")
-		}
-		*to = append(*to, name)
-		return nil
-	}}
+// namesFlag takes a name each time that it is given.
+func namesFlag(to *[]string) flagValue {
+	return textsFlag(to, "NAME", "a name")
 }
 
 // instantFlag takes a time since the start of a run.

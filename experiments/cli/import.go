@@ -64,7 +64,7 @@ directory too.`,
 	}
 	flags := command.Flags()
 	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
-	flags.Var(filesFlag(&m.with), "with", "apply the corrections in this file to the imported scenario (repeatable)")
+	flags.Var(textsFlag(&m.with, "FILE", "the name of a file"), "with", "apply the corrections in this file to the imported scenario (repeatable)")
 	flags.Var(namesFlag(&m.profiles), "profile", "also import the services of this Compose profile (repeatable)")
 	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "import this environment instead of production")
 	flags.BoolVar(&m.force, "force", false, "overwrite the output file if it exists")
