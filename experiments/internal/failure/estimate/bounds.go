@@ -34,7 +34,9 @@ func (l *Line) boundUntried() {
 		l.Lacking[g] = float64(l.Lacking[g] * l.Untried)
 	}
 	if l.rateIsSampled() {
-		l.Above = Hypot(float64(l.Untried*countMargin(l.Often.RateError)), l.minutes(StandardErrors*l.Often.LengthError))
+		// Like every part of Above, this is a 95% bound at any confidence level of the interval.
+		moreIncidents := float64(l.Untried * countMargin(l.Often.RateError, StandardErrors))
+		l.Above = Hypot(moreIncidents, l.minutes(StandardErrors*l.Often.LengthError))
 	}
 }
 
@@ -43,9 +45,10 @@ func (l *Line) boundUntried() {
 func (l *Line) rateIsSampled() bool { return l.Class == nil || l.Along != nil }
 
 // countMargin returns by what share the mean of a Poisson count may exceed the count, given its relative
-// standard error. It is the upper end of the score interval, which holds for small counts too.
-func countMargin(relativeError float64) float64 {
-	half := float64(StandardErrors * relativeError / 2)
+// standard error. It is the upper end of the score interval, which holds for small counts too. The exact
+// interval of stats.Rate does not apply, because the error is smaller where only a known rate is divided up.
+func countMargin(relativeError, standardErrors float64) float64 {
+	half := float64(standardErrors * relativeError / 2)
 	return float64(2 * half * (half + Hypot(1, half)))
 }
 
@@ -112,7 +115,7 @@ func (t *Table) boundFew(l *Line, of Measure) {
 	n := float64(len(l.points))
 	var above, below float64 // seconds, if all further ones differed
 	switch ways, _ := l.Ways(); {
-	case l.Class == nil || l.Along != nil:
+	case l.rateIsSampled():
 		l.Needed = int(max(Enough, min(samplesPerWay*t.ways(l), drawnTargets)))
 		above, below = l.boundWhole()
 	case ways > 1:

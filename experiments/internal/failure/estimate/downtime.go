@@ -61,6 +61,11 @@ func (d Downtime) Omitted() float64 { return d.Unprovoked + min(d.Unseen, d.unse
 // StandardErrors are in half of a 95% confidence interval, about.
 const StandardErrors = 2
 
+// standardErrorsAt returns how many are in half of a normal confidence interval.
+func standardErrorsAt(confidence float64) float64 {
+	return stats.Round(distuv.UnitNormal.Quantile((1 + confidence) / 2))
+}
+
 // Interval is a value with its bounds.
 type Interval struct{ Value, Low, High float64 }
 
@@ -71,7 +76,7 @@ func (d Downtime) Margins(confidence float64) (below, above float64) {
 	var half, skew float64
 	if d.Variance > 0 {
 		t := stats.Round(distuv.StudentsT{Sigma: 1, Nu: max(1, min(d.Variance/(d.vague/d.Variance), freedomMax))}.Quantile((1 + confidence) / 2))
-		z := stats.Round(distuv.UnitNormal.Quantile((1 + confidence) / 2))
+		z := standardErrorsAt(confidence)
 		half, skew = float64(t*math.Sqrt(d.Variance)), d.third/d.Variance*(float64(2*z*z)+1)/6
 	}
 	return Hypot(half-min(0, skew), d.Below), Hypot(half+max(0, skew), Hypot(d.Above, d.Unsampled))
