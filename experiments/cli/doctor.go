@@ -56,7 +56,8 @@ saved, what the terminal can display, and that figures can be drawn. Each proble
 is printed with a suggested fix. The checks take about a second.
 
 The exit code is 0 if nines can be used, 2 if results cannot be saved here, and 70
-if this machine computes different results from other machines.`,
+if this machine computes different results from other machines, or cannot draw
+figures.`,
 		Args:              noArgument,
 		ValidArgsFunction: nothing,
 		RunE: func(*cobra.Command, []string) error {

@@ -86,7 +86,7 @@ name as a topic, write ./NAME.`,
 		},
 	}
 	c.add(command)
-	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print the full reference of a kind or product, or all results of a folder")
+	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print the full reference of a kind or product, the default values of a lesson, or all results of a folder")
 	a.completeFlags(command, nil)
 	return command
 }

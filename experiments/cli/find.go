@@ -161,7 +161,7 @@ func (f *searching) search(file *experiments.File) (*find.Result, error) {
 	stop := f.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
-	p := f.newProgress("steps", 100)
+	p := f.newBudgetProgress()
 	defer p.end()
 	o := f.options
 	o.Registry, o.Workers, o.Interrupted = f.registry, f.workers, stop.wanted

@@ -94,7 +94,7 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 	stop := f.catchInterrupts()
 	defer stop.release()
 	defer collectFor(0)()
-	p := f.newProgress("steps", 100)
+	p := f.newBudgetProgress()
 	defer p.end()
 	for i, s := range variants {
 		o := f.options

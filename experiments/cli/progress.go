@@ -34,6 +34,7 @@ type progress struct {
 	shown       bool // a bar is on the terminal
 	done, total int64
 	what        string // is counted
+	inPercent   bool   // done is a percentage, not a count
 	ofBudget    bool   // the total is a limit, which the work seldom reaches
 	step        string // whose budget it is, if there are several
 }
@@ -50,6 +51,15 @@ func (a *app) newProgress(what string, total int64) *progress {
 	default:
 		p.timer = time.AfterFunc(lineAfter, p.line)
 	}
+	return p
+}
+
+// newPercentProgress counts per cent of work whose size is not known at its start.
+func (a *app) newPercentProgress(what string) *progress {
+	p := a.newProgress(what, 100)
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.inPercent = true
 	return p
 }
 
@@ -149,6 +159,9 @@ func (p *progress) tell(elapsed time.Duration) string {
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
 	if p.ofBudget {
 		return fmt.Sprintf("%d%% of the simulation limit, up to %v to go", 100*done/total, left.Round(time.Second))
+	}
+	if p.inPercent {
+		return fmt.Sprintf("%d%% of the %s, about %v to go", done, what, left.Round(time.Second))
 	}
 	return fmt.Sprintf("%d of %d %s, about %v to go", done, total, what, left.Round(time.Second))
 }

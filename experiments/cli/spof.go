@@ -122,7 +122,7 @@ func (w *spofExecution) examine(file *experiments.File) (all []*spof.Result, err
 	stop := w.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
-	p := w.newProgress("steps", 100)
+	p := w.newPercentProgress("runs")
 	defer p.end()
 	for i, s := range variants {
 		o := w.options

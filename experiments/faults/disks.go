@@ -34,8 +34,8 @@ func diskFaults() []*experiments.FaultKind {
 			func(a *ailment) disk.Condition { return disk.MisdirectedWrites{Probability: a.share} }, "share"),
 	}
 	for _, kind := range kinds {
-		kind.Target = "a selector. It can name machines, such as A, A1, random(2) or each(store), to target their disks. It " +
-			"can also name disks of an array, such as array.disk3 or random(1, disk)"
+		kind.Target = "a selector. It can name machines, such as A (all at site A), A1 (the first of them), random(2) or each(store), " +
+			"to target their disks. It can also name disks of an array, such as array.disk3 or random(1, disk)"
 	}
 	return kinds
 }

@@ -57,7 +57,8 @@ func (c *Candidate) gatherCaveats() {
 		all = append(all, judge.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
-	if c.File != nil && all.Only(caveat.Unreached) == nil { // a yearly study reports this itself, for the workloads that it counts
+	// Name the systems that no workload reaches, unless a yearly study has done so for the workloads that it counts.
+	if c.File != nil && all.Only(caveat.Unreached) == nil {
 		all = append(all, judge.Unreached(c.File.Variants[0])...)
 	}
 	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked() // After("") joins them into a paragraph

@@ -74,8 +74,11 @@ func (p *Page) Key(c Catalog, name string) bool {
 }
 
 // Scenario describes a scenario without running it: its question and lesson, its setup, its
-// variants with their expectations, and its challenge.
-func (p *Page) Scenario(f *experiments.File) {
+// variants with their expectations, and its challenge. The setup includes the default values.
+func (p *Page) Scenario(f *experiments.File) { p.scenario(f, f.Tree) }
+
+// scenario is Scenario with the setup taken from tree, which is f.Tree or the YAML as it was written.
+func (p *Page) scenario(f *experiments.File, tree *document.Node) {
 	p.Heading(p.Language.Text(f.Title))
 	p.question(f)
 	if f.Lesson != "" {
@@ -85,11 +88,15 @@ func (p *Page) Scenario(f *experiments.File) {
 	p.Line("")
 	var entries []document.Entry
 	for _, key := range []string{"sites", "links", "clocks", "systems", "load", "faults", "measure"} {
-		if n := f.Tree.Get(key); n != nil {
+		if n := tree.Get(key); n != nil {
 			entries = append(entries, document.NewEntry(key, n))
 		}
 	}
 	p.Verbatim(string(document.Print(document.NewMap(entries...))))
+	if tree != f.Tree {
+		p.Line("")
+		p.say("-v adds the default values. `nines explain KEY` describes a key.")
+	}
 	p.variants(f)
 	p.Line("")
 	p.say("This command runs each variant " + times(f.Study.Replications) + ":")

@@ -158,7 +158,11 @@ func (c Catalog) Shipped(name string) Subject {
 			p.Paragraphs("cannot be decoded: " + err.Error())
 			return
 		}
-		p.Scenario(f)
+		if p.Verbose {
+			p.Scenario(f)
+		} else { // the defaults would bury the few keys that the lesson is about
+			p.scenario(f, c.lessonYAML(name))
+		}
 	}}
 }
 

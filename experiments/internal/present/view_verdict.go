@@ -159,7 +159,8 @@ func (v yearView) numbers() []layout.Number {
 	return all
 }
 
-// numbersInWords states availability, downtime and error budget in one sentence, for the terminal.
+// numbersInWords states availability, downtime and error budget for the terminal. If much is still
+// unsimulated, it says so instead, and leaves out the error budget.
 func (v yearView) numbersInWords() string {
 	share := v.withInterval(v.availability(v.year.Result))
 	down, _ := v.downtime(v.year.BadMinutes)

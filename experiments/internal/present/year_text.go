@@ -312,7 +312,8 @@ func inputRangeNotes(y OneYear) (notes []string) {
 }
 
 // yearNotes returns the notes below the table of variant y: the error budget, the variation between years,
-// the sensitivity to failure rates, and the evidence. y and all must come from judgedYears.
+// the failure rates that --assume-rates supplied, how far rates must change to reverse the verdict, and the
+// evidence. y and all must come from judgedYears.
 func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	note := func(format string, args ...any) { notes = append(notes, fmt.Sprintf(format, args...)) }
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it

@@ -67,7 +67,7 @@ func differences() []experiments.Difference {
 			"Each system has one topic.",
 		"Kafka's default replication factor is 1, and a new consumer group starts at the latest offset. " +
 			"In the model, a partition has up to 3 replicas by default, and a group starts at the first record of the run. " +
-			"`kind: kafka` accepts Kafka's own settings, and defaults to `offset-reset: latest`.",
+			"`kind: kafka` accepts Kafka's own settings, and defaults to `offset-reset: latest`, which acts only when a group's offset has expired or is lost.",
 		"In Kafka, one connection carries all partitions between two machines, and a broker serves that connection's requests one at a time. " +
 			"In the model, each partition has its own connections, and several requests can wait for their commits concurrently.",
 		"Kafka runs over TCP. " +

@@ -88,7 +88,7 @@ func (o *Options) Silence() time.Duration { return o.CheckIn + o.CheckIn/10 + o.
 
 // What the broker tells of.
 var (
-	Repaired   = &nodes.Event{Name: "repair", Unit: "rebuilt pieces", Doc: "the broker repaired a file; the amount is the number of fragments (pieces) that it stored"}
+	Repaired   = &nodes.Event{Name: "repair", Unit: "rebuilt pieces", Doc: "the broker (the central service that tracks all files) repaired a file; the amount is the number of fragments (pieces) that it stored"}
 	WrittenOff = &nodes.Event{Name: "write-off", Unit: "written-off pieces",
 		Doc: "the grace period of an offline device expired; its fragments (pieces) count as missing unless it returns"}
 	BadPiece     = &nodes.Event{Name: "bad-piece", Noun: "bad piece", Unit: "bad pieces", Doc: "an audit or a repair found that a fragment (piece) of a file is missing or corrupt"}
