@@ -67,7 +67,7 @@ func (a *answer) symbolDefinitions() (definitions []string) {
 }
 
 // selfExplanatory are the measures whose names need no definition.
-var selfExplanatory = []string{"latency", "count", "uptime", "downtime", "outages"}
+var selfExplanatory = []string{"latency", "count", "uptime", "downtime", "outages", "machine-hours", "aborts", "terms"}
 
 // averaged are the measures of a fluctuating level, whose mean could be mistaken for its peak.
 var averaged = []string{
@@ -76,37 +76,51 @@ var averaged = []string{
 
 // measureDefinitions defines the measures that the fixed legend does not, their arguments, and the events that they count.
 func (a *answer) measureDefinitions() (definitions []string) {
-	define := func(term, english, suffix string) {
+	define := func(term, prefix, english, suffix string) {
 		meaning := a.language.Text(english)
 		isInLanguage := meaning != english || a.language.Tag() == English{}.Tag()
 		if meaning != "" && isInLanguage {
-			definitions = append(definitions, term+": "+meaning+suffix)
+			definitions = append(definitions, term+": "+prefix+meaning+suffix)
 		}
 	}
 	for _, e := range a.glossary.measures {
 		name := e.Measure.Name
 		isClear := glosses[name] != "" || slices.Contains(selfExplanatory, name)
 		if !isClear && e.Measure.Label != "" {
-			e.Args = maps.Clone(e.Args)
-			delete(e.Args, "when") // one definition serves all periods
-			suffix := ""
+			var prefix, suffix string
+			labels := a.labelsOf(name)
+			if len(labels) > 1 { // one stands for all, which leaves room for the other definitions
+				prefix = a.language.Text("e.g.") + " "
+			}
 			if slices.Contains(averaged, name) {
 				suffix = " " + a.language.Text("(mean)")
 			}
-			define(name, e.Label(), suffix)
+			define(name, prefix, labels[0], suffix)
 		}
 		for _, arg := range e.Measure.Args {
 			if value := e.Args[arg.Name]; isThreshold(arg) && value != "" && value != arg.Default { // the heading names it
-				define(arg.Name, arg.Doc, "")
+				define(arg.Name, "", arg.Doc, "")
 			}
 		}
 		if e.Event != nil {
 			summary, _, _ := strings.Cut(e.Event.Doc, ". ")
 			summary, _, _ = strings.Cut(summary, "; ")
-			define(e.Event.Name, summary, "")
+			define(e.Event.Name, "", summary, "")
 		}
 	}
 	return definitions
+}
+
+// labelsOf returns the different labels of the columns that show a measure. One label serves all periods.
+func (a *answer) labelsOf(measure string) (labels []string) {
+	for _, e := range a.glossary.measures {
+		if e.Measure.Name == measure {
+			e.Args = maps.Clone(e.Args)
+			delete(e.Args, "when")
+			labels = words.Once(labels, e.Label())
+		}
+	}
+	return labels
 }
 
 // nameDefinitions gives the scenario's `labels` of the variants, workloads and faults that an output
