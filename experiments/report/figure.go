@@ -39,7 +39,9 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 		largest = 1
 	}
 	var tracks []track
+	var observed []*experiments.Observation
 	for _, c := range curves {
+		observed = append(observed, c.run)
 		for _, s := range c.samples {
 			largest = max(largest, c.value(s))
 		}
@@ -49,7 +51,7 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 	if len(variants) == 1 {
 		what, runs = e.Measure.Name, "first run"
 	}
-	a.timeline(curves[0].run, fmt.Sprintf("%s, 0 to %s, %s", what, scale.with(scale.Number(largest, 0)), runs), tracks)
+	a.timeline(observed, fmt.Sprintf("%s, 0 to %s, %s", what, scale.with(scale.Number(largest, 0)), runs), tracks)
 	return true
 }
 

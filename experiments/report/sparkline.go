@@ -52,7 +52,7 @@ func (a *answer) overTime() {
 		if v.Name() != "" {
 			name = " of " + quoted(v)
 		}
-		a.timeline(v.First, "availability"+name+" in the first run", loadTracks(v.First))
+		a.timeline([]*experiments.Observation{v.First}, "availability"+name+" in the first run", loadTracks(v.First))
 	}
 }
 
@@ -68,15 +68,17 @@ func (a *answer) contrast(variants []run.Variant) {
 		load = all[i].name
 	}
 	var tracks []track
+	var runs []*experiments.Observation
 	for _, v := range variants {
 		same := v.Scenario.Window == first.Scenario.Window
+		runs = append(runs, v.First)
 		for _, t := range loadTracks(v.First) {
 			if same && t.name == load {
 				tracks = append(tracks, track{v.Name(), t.columns, t.heights})
 			}
 		}
 	}
-	a.timeline(first, "availability of "+strconv.Quote(load)+", run 0 of each variant", tracks)
+	a.timeline(runs, "availability of "+strconv.Quote(load)+", run 0 of each variant", tracks)
 }
 
 // againMax is how many events a run may have to be made again to be drawn: a
@@ -138,17 +140,18 @@ func loadTracks(o *experiments.Observation) (tracks []track) {
 	return tracks
 }
 
-// timeline draws tracks under one heading, and the faults of a run under them.
-func (a *answer) timeline(o *experiments.Observation, heading string, tracks []track) {
+// timeline draws tracks under one heading, and under them the faults of the first of their runs.
+func (a *answer) timeline(runs []*experiments.Observation, heading string, tracks []track) {
 	if len(tracks) == 0 {
 		return
 	}
+	o, names := runs[0], faultNames(runs)
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
 		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
 	}
-	for _, p := range o.Episodes {
-		label = max(label, text.StringWidth(p.Fault))
+	for _, name := range names {
+		label = max(label, text.StringWidth(name))
 	}
 	label = min(label+padding, labelMax)
 	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest))}
@@ -174,7 +177,36 @@ func (a *answer) timeline(o *experiments.Observation, heading string, tracks []t
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
 		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
-	a.bands(o, x, label)
+	a.bands(o, names, x, label)
+}
+
+// faultNames returns how a timeline names each fault that occurs in the first of its runs. If the fault
+// has other times in another run, its row holds only for one variant, so the name says which.
+func faultNames(runs []*experiments.Observation) map[string]string {
+	timesIn := func(o *experiments.Observation, fault string) (times []sim.Time) {
+		for _, p := range o.Episodes {
+			if p.Fault == fault {
+				times = append(times, p.From, p.To)
+			}
+		}
+		return times
+	}
+	first, names := runs[0], make(map[string]string)
+	for _, f := range first.Scenario.Faults {
+		shown := timesIn(first, f.Name)
+		if shown == nil {
+			continue
+		}
+		differs := func(o *experiments.Observation) bool {
+			times := timesIn(o, f.Name)
+			return times != nil && !slices.Equal(times, shown)
+		}
+		names[f.Name] = f.Name
+		if first.Scenario.Name != "" && slices.ContainsFunc(runs[1:], differs) {
+			names[f.Name] += " (" + first.Scenario.Name + ")"
+		}
+	}
+	return names
 }
 
 // labelMax is what the names of tracks that look alike may take.
@@ -235,7 +267,7 @@ func (s Style) spark(x axis, t track) string {
 }
 
 // bands draws when each fault was on, and says what it did.
-func (a *answer) bands(o *experiments.Observation, x axis, label int) {
+func (a *answer) bands(o *experiments.Observation, names map[string]string, x axis, label int) {
 	for _, f := range o.Scenario.Faults {
 		var episodes []*experiments.Episode
 		for _, p := range o.Episodes {
@@ -247,7 +279,7 @@ func (a *answer) bands(o *experiments.Observation, x axis, label int) {
 			continue
 		}
 		bar, remark := a.style.band(x, episodes), effect(episodes)
-		line := text.Pad(f.Name, label, ' ') + a.style.paint(yellow, bar)
+		line := text.Pad(text.Trim(names[f.Name], label-1), label, ' ') + a.style.paint(yellow, bar)
 		if label+text.StringWidth(bar)+2+text.StringWidth(remark) <= a.style.Columns() {
 			line += "  " + remark
 		} else if a.style.Verbose {
