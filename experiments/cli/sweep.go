@@ -23,8 +23,9 @@ func (a *app) sweepCommand() *cobra.Command {
 		Short: "Run a scenario for every combination of its parameter values",
 		Long: `Run every configuration of a scenario: each variant, with each combination of the
 values under study.axes. A configuration is repeated until it has the requested
-number of runs or precision. The output has the verdicts, and the primary measure
-of each configuration with its 95% confidence interval.
+number of runs or precision. The output has the verdicts, and each
+configuration's primary measure (study.primary, or else the first numeric one)
+with its 95% confidence interval.
 
 Each run is saved as soon as it ends. After any kind of interruption, --resume
 continues the sweep, and the results are identical to those of an uninterrupted

@@ -20,9 +20,9 @@ var lifetimesDescription = Description{
 	},
 	Yields: Time,
 	Sentence: "Times to failure, estimated from records in which most disks have not failed yet. A disk that still works counts as a survivor up to " +
-		"its current age (censored data; Kaplan and Meier, 1958). Failures are spread evenly between the recorded ages, in small groups, so that " +
+		"its current age (censored data; Kaplan and Meier, 1958). Neighbouring ages at failure are binned, and failures are spread evenly within a bin, so that " +
 		"simulated disks do not fail at the same instant. This estimate is used up to the age at which the records end, or at which too few " +
-		"remain to represent the survivors. Older disks are assumed to fail at the average rate of the whole file: the number of failures " +
+		"disks are still observed for a reliable estimate. Older disks are assumed to fail at the average rate of the whole file: the number of failures " +
 		"divided by the total time in use. All disks are new when a run begins. Rows with the same `serial_number` are one disk, as in " +
 		"Backblaze's files; its age at failure is used, or else its highest age. Each disk is assumed to have been observed since it was new, so " +
 		"records that omit disks that failed earlier underestimate the failure rate. " + aboutFiles,

@@ -44,7 +44,7 @@ func (p *Page) readOn(c Catalog, s *experiments.System) {
 	}
 	rest := "all keys, events and measures"
 	if slices.Contains(c.Registry.Shipped(experiments.Lessons), s.Kind) {
-		rest = "all keys and measures, and the lesson of this name"
+		rest = "all keys and measures, and the built-in lesson of this name"
 	}
 	p.Table(nil, []table.Row{
 		{p.program.Command("explain", s.Kind, "-v"), rest},

@@ -174,7 +174,7 @@ var kindHeadings = strings.NewReplacer(
 		"a fault (health), the system recovers after a fault (healing), and simulation cost grows linearly (proportion). "+
 		"Each entry names a law, the test case in which this kind departs from it, and the reason. In a test case, "+
 		"\"beside\" means \"set together with\", \"size\" is the number of machines, \"in three zones\" and \"over regions\" "+
-		"say where the machines are, and `helper` stands for a name that you choose:\n",
+		"say where the machines are, and `helper` stands for the name of a callee, endpoint or alert:\n",
 )
 
 func (r reference) kindPage(s *experiments.System) string {

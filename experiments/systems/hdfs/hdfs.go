@@ -44,7 +44,7 @@ func exceptions() []experiments.Exception {
 	const reason = "The site of the active NameNode matters more than the others. Without a standby, nothing works while it is down. " +
 		"With a standby, the failover takes about a minute, because the failover controller first tries for 40 s to reach the unresponsive machine."
 	const killed = "If the old NameNode is killed or unreachable, the JournalNodes' epoch checks reject only its edits that are still in " +
-		"flight. That is too rare for the test to find, but the key can have an effect, so there is no warning."
+		"flight. That is too rare for the test to find, but the key can have an effect, so nines does not warn that it has none."
 	return []experiments.Exception{
 		{Law: experiments.Effect, Case: "epochs beside fencing: ssh", Reason: killed},
 		{Law: experiments.Effect, Case: "epochs beside fencing: ssh-only", Reason: killed},
@@ -88,7 +88,8 @@ func differences() []experiments.Difference {
 			"the model it avoids the DataNode until the operation ends, and gives up after 9 recoveries for the same block.",
 		"HDFS never places a block on an overloaded DataNode; the model does if no other is available. If both NameNodes claim to be active, " +
 			"HDFS DataNodes follow the one with the highest transaction ID (txid). In the model they follow the one with the highest epoch.",
-		"HDFS DataNodes send a full block report every 6 hours. In the model they send one only after a restart, a failover, or a change to their disks.",
+		"HDFS DataNodes send a full block report every 6 hours. In the model they send one only after a restart, a failover or a change to their disks, " +
+			"after being declared dead, or when too many changes have piled up.",
 		"Real disks seek between concurrent streams, and TCP slows down with distance and packet loss. In the model, streams " +
 			"share disks and network without such overhead: set `transfer` (disk) and `links.card` (network card) to speeds that you have measured.",
 		"An HDFS reader verifies a checksum for every 512 bytes. In the model the DataNode verifies one checksum per replica before sending " +

@@ -41,7 +41,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Title:    "time without a false suspicion",
 			Example:  "accuracy(store)",
 			Doc: "The share of time in which a standby's failure detector correctly considers the primary alive. It is averaged " +
-				"over all standbys, and only time with a running primary counts. This is Chen's query accuracy probability (Chen, Toueg and Aguilera, 2002)."},
+				"over all standbys and arbiters, and only time with a running primary counts. This is Chen's query accuracy probability (Chen, Toueg and Aguilera, 2002)."},
 		{Name: "mistaken", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "s", Whole: true,
 			Evaluate: mistakeLength,
 			Clause:   "a false suspicion in SYSTEM lasted VALUE s on average WHEN",
