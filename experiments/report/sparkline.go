@@ -71,10 +71,10 @@ func (a *answer) contrast(variants []run.Variant) {
 	var runs []*experiments.Observation
 	for _, v := range variants {
 		same := v.Scenario.Window == first.Scenario.Window
-		runs = append(runs, v.First)
 		for _, t := range loadTracks(v.First) {
 			if same && t.name == load {
 				tracks = append(tracks, track{v.Name(), t.columns, t.heights})
+				runs = append(runs, v.First)
 			}
 		}
 	}
@@ -145,7 +145,7 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	if len(tracks) == 0 {
 		return
 	}
-	o, names := runs[0], faultNames(runs)
+	o, names := runs[0], a.style.faultNames(runs)
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
 		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
@@ -180,33 +180,44 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	a.bands(o, names, x, label)
 }
 
-// faultNames returns how a timeline names each fault that occurs in the first of its runs. If the fault
-// has other times in another run, its row holds only for one variant, so the name says which.
-func faultNames(runs []*experiments.Observation) map[string]string {
-	timesIn := func(o *experiments.Observation, fault string) (times []sim.Time) {
-		for _, p := range o.Episodes {
-			if p.Fault == fault {
-				times = append(times, p.From, p.To)
-			}
-		}
-		return times
-	}
+// faultNames returns how a timeline names each fault that it shows, which are those of its first run. If
+// another run would draw the fault differently, the row holds only for one variant, so the name says which.
+func (s Style) faultNames(runs []*experiments.Observation) map[string]string {
 	first, names := runs[0], make(map[string]string)
+	// The width of the real axis depends on these names, so the rows are compared at the greatest width.
+	x := axis{first.Scenario.Window.From, first.Scenario.Window.To, sparkMax}
 	for _, f := range first.Scenario.Faults {
-		shown := timesIn(first, f.Name)
+		shown := x.episodes(first, f.Name)
 		if shown == nil {
 			continue
 		}
 		differs := func(o *experiments.Observation) bool {
-			times := timesIn(o, f.Name)
-			return times != nil && !slices.Equal(times, shown)
+			other := x.episodes(o, f.Name)
+			return other != nil && s.band(x, other) != s.band(x, shown)
 		}
 		names[f.Name] = f.Name
 		if first.Scenario.Name != "" && slices.ContainsFunc(runs[1:], differs) {
-			names[f.Name] += " (" + first.Scenario.Name + ")"
+			names[f.Name] = inVariant(f.Name, first.Scenario.Name)
 		}
 	}
 	return names
+}
+
+// inVariant returns "fault (variant)", shortened to fit a label. Where both names are long, each gets half.
+func inVariant(fault, variant string) string {
+	const room = labelMax - 1 - len(" ()")
+	variant = text.Trim(variant, max(room/2, room-text.StringWidth(fault)))
+	return text.Trim(fault, room-text.StringWidth(variant)) + " (" + variant + ")"
+}
+
+// episodes returns the occurrences of a fault in a run that reach into the axis.
+func (x axis) episodes(o *experiments.Observation, fault string) (episodes []*experiments.Episode) {
+	for _, p := range o.Episodes {
+		if p.Fault == fault && p.From < x.to && p.To > x.from {
+			episodes = append(episodes, p)
+		}
+	}
+	return episodes
 }
 
 // labelMax is what the names of tracks that look alike may take.
@@ -269,12 +280,7 @@ func (s Style) spark(x axis, t track) string {
 // bands draws when each fault was on, and says what it did.
 func (a *answer) bands(o *experiments.Observation, names map[string]string, x axis, label int) {
 	for _, f := range o.Scenario.Faults {
-		var episodes []*experiments.Episode
-		for _, p := range o.Episodes {
-			if p.Fault == f.Name && p.From < x.to && p.To > x.from {
-				episodes = append(episodes, p)
-			}
-		}
+		episodes := x.episodes(o, f.Name)
 		if len(episodes) == 0 {
 			continue
 		}
