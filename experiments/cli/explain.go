@@ -18,8 +18,11 @@ func (a *app) listCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "list [CATEGORY]",
 		Short: "List the built-in scenarios, systems, products and faults",
-		Long: "List the built-in scenarios and the parts from which you can write your own. CATEGORY is " +
+		Long: "List the built-in scenarios (also called lessons) and the parts from which you can write your own. CATEGORY is " +
 			words.List(present.Categories(), "or") + `.
+
+Formulas are analytical results, such as Erlang C, to compare a simulation with.
+Topics are short articles that nines explain prints.
 
 Without a CATEGORY, list prints a one-screen overview. If the output goes to a
 pipe or a file, the full list follows the overview.`,

@@ -34,13 +34,33 @@ type progress struct {
 	shown       bool // a bar is on the terminal
 	done, total int64
 	what        string // is counted
-	inPercent   bool   // done is a percentage, not a count
-	ofBudget    bool   // the total is a limit, which the work seldom reaches
+	unit        progressUnit
 	step        string // whose budget it is, if there are several
 }
 
+// progressUnit is what the numbers of a progress mean.
+type progressUnit int
+
+const (
+	asCount          progressUnit = iota
+	asPercentOfWork               // the size of the work is not known at its start
+	asPercentOfLimit              // the work ends when its answer is clear, so it seldom reaches the limit
+)
+
 func (a *app) newProgress(what string, total int64) *progress {
-	p := &progress{app: a, started: time.Now(), pause: lineAfter, total: total, what: what}
+	return a.startProgress(what, total, asCount)
+}
+
+func (a *app) newPercentProgress(what string) *progress {
+	return a.startProgress(what, 100, asPercentOfWork)
+}
+
+func (a *app) newBudgetProgress() *progress {
+	return a.startProgress("trials", 100, asPercentOfLimit)
+}
+
+func (a *app) startProgress(what string, total int64, unit progressUnit) *progress {
+	p := &progress{app: a, started: time.Now(), pause: lineAfter, total: total, what: what, unit: unit}
 	_, live := terminal(a.err)
 	p.mutex.Lock() // a timer may be due before it is noted
 	defer p.mutex.Unlock()
@@ -51,24 +71,6 @@ func (a *app) newProgress(what string, total int64) *progress {
 	default:
 		p.timer = time.AfterFunc(lineAfter, p.line)
 	}
-	return p
-}
-
-// newPercentProgress counts per cent of work whose size is not known at its start.
-func (a *app) newPercentProgress(what string) *progress {
-	p := a.newProgress(what, 100)
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.inPercent = true
-	return p
-}
-
-// newBudgetProgress counts per cent of the budget of a search that ends when its answer is clear.
-func (a *app) newBudgetProgress() *progress {
-	p := a.newProgress("trials", 100)
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.ofBudget = true
 	return p
 }
 
@@ -148,7 +150,7 @@ func (p *progress) line() {
 func (p *progress) tell(elapsed time.Duration) string {
 	done, total, what := p.done, p.total, p.what
 	if p.step != "" {
-		return fmt.Sprintf("%s: %d%% of the simulation limit", p.step, done)
+		return fmt.Sprintf("%s: %d%% of the allowed computation", p.step, done)
 	}
 	if done == 0 {
 		return "working on the first " + what
@@ -157,10 +159,10 @@ func (p *progress) tell(elapsed time.Duration) string {
 		return fmt.Sprintf("%d %s so far", done, what)
 	}
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
-	if p.ofBudget {
-		return fmt.Sprintf("%d%% of the simulation limit, up to %v to go", 100*done/total, left.Round(time.Second))
-	}
-	if p.inPercent {
+	switch p.unit {
+	case asPercentOfLimit:
+		return fmt.Sprintf("%d%% of the allowed computation, up to %v to go", 100*done/total, left.Round(time.Second))
+	case asPercentOfWork:
 		return fmt.Sprintf("%d%% of the %s, about %v to go", done, what, left.Round(time.Second))
 	}
 	return fmt.Sprintf("%d of %d %s, about %v to go", done, total, what, left.Round(time.Second))

@@ -26,7 +26,7 @@ func TestTheBarFitsTheTerminal(t *testing.T) {
 }
 
 func TestAPercentageIsNotShownAsACount(t *testing.T) {
-	p := progress{done: 20, total: 100, what: "runs", inPercent: true}
+	p := progress{done: 20, total: 100, what: "runs", unit: asPercentOfWork}
 	if got, want := p.tell(8*time.Second), "20% of the runs, about 32s to go"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

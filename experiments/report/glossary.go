@@ -67,7 +67,7 @@ func (a *answer) symbolDefinitions() (definitions []string) {
 }
 
 // selfExplanatory are the measures whose names need no definition.
-var selfExplanatory = []string{"latency", "count", "uptime", "downtime", "outages", "machine-hours", "aborts", "terms"}
+var selfExplanatory = []string{"latency", "count", "uptime", "downtime", "outages", "machine-hours", "aborts"}
 
 // averaged are the measures of a fluctuating level, whose mean could be mistaken for its peak.
 var averaged = []string{

@@ -75,10 +75,10 @@ func (p *Page) Key(c Catalog, name string) bool {
 
 // Scenario describes a scenario without running it: its question and lesson, its setup, its
 // variants with their expectations, and its challenge. The setup includes the default values.
-func (p *Page) Scenario(f *experiments.File) { p.scenario(f, f.Tree) }
+func (p *Page) Scenario(f *experiments.File) { p.scenario(f, f.Tree, "") }
 
-// scenario is Scenario with the setup taken from tree, which is f.Tree or the YAML as it was written.
-func (p *Page) scenario(f *experiments.File, tree *document.Node) {
+// scenario is Scenario with the setup taken from tree, and an optional hint below it.
+func (p *Page) scenario(f *experiments.File, tree *document.Node, hint string) {
 	p.Heading(p.Language.Text(f.Title))
 	p.question(f)
 	if f.Lesson != "" {
@@ -93,9 +93,9 @@ func (p *Page) scenario(f *experiments.File, tree *document.Node) {
 		}
 	}
 	p.Verbatim(string(document.Print(document.NewMap(entries...))))
-	if tree != f.Tree {
+	if hint != "" {
 		p.Line("")
-		p.say("-v adds the default values. `nines explain KEY` describes a key.")
+		p.say(hint)
 	}
 	p.variants(f)
 	p.Line("")

@@ -161,7 +161,7 @@ func (c Catalog) Shipped(name string) Subject {
 		if p.Verbose {
 			p.Scenario(f)
 		} else { // the defaults would bury the few keys that the lesson is about
-			p.scenario(f, c.lessonYAML(name))
+			p.scenario(f, c.lessonYAML(name), "-v adds the default values. `nines explain KEY` describes a key.")
 		}
 	}}
 }

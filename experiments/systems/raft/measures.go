@@ -28,7 +28,7 @@ func Measures() []*experiments.Measure {
 				"partition counts as the leader until it steps down."},
 		electionTime, slowElection,
 		{Name: "terms", Args: system, Unit: experiments.Count, Counts: "terms", Whole: true, Evaluate: terms,
-			Clause: "the system SYSTEM went through VALUE terms", Label: "terms of SYSTEM",
+			Clause: "the system SYSTEM went through VALUE terms", Label: "highest Raft term in SYSTEM",
 			Title: "terms", Example: "terms(store)",
 			Doc: "The highest term that any member has reached. Each election starts a new term, so a group that keeps its first leader stays in term 1."},
 	}
