@@ -11,7 +11,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/run"
 	"nines/sim"
-	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -140,18 +139,18 @@ func loadTracks(o *experiments.Observation) (tracks []track) {
 	return tracks
 }
 
-// timeline draws tracks under one heading, and under them the faults of the first of their runs.
+// timeline draws tracks under one heading, and under them the faults of their runs.
 func (a *answer) timeline(runs []*experiments.Observation, heading string, tracks []track) {
 	if len(tracks) == 0 {
 		return
 	}
-	o, names := runs[0], a.style.faultNames(runs)
+	o, faults := runs[0], a.faultRows(runs)
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
 		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
 	}
-	for _, name := range names {
-		label = max(label, text.StringWidth(name))
+	for _, row := range faults {
+		label = max(label, text.StringWidth(row.name))
 	}
 	label = min(label+padding, labelMax)
 	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest))}
@@ -167,8 +166,9 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 		first, _ := utf8.DecodeRuneInString(strings.TrimSpace(s.line))
 		return strings.Trim(s.line, " "+string(first)) == ""
 	}
-	if !a.style.Verbose && len(o.Episodes) == 0 && len(lines) == 1 && even(lines[0]) {
-		return // nothing happened
+	nothingHappened := len(o.Episodes) == 0 && len(faults) == 0 && len(lines) == 1 && even(lines[0])
+	if nothingHappened && !a.style.Verbose {
+		return
 	}
 	a.gap()
 	heading = a.language.Text(heading + ", " + span(w.From) + " to " + span(w.To))
@@ -177,47 +177,7 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
 		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
-	a.bands(o, names, x, label)
-}
-
-// faultNames returns how a timeline names each fault that it shows, which are those of its first run. If
-// another run would draw the fault differently, the row holds only for one variant, so the name says which.
-func (s Style) faultNames(runs []*experiments.Observation) map[string]string {
-	first, names := runs[0], make(map[string]string)
-	// The width of the real axis depends on these names, so the rows are compared at the greatest width.
-	x := axis{first.Scenario.Window.From, first.Scenario.Window.To, sparkMax}
-	for _, f := range first.Scenario.Faults {
-		shown := x.episodes(first, f.Name)
-		if shown == nil {
-			continue
-		}
-		differs := func(o *experiments.Observation) bool {
-			other := x.episodes(o, f.Name)
-			return other != nil && s.band(x, other) != s.band(x, shown)
-		}
-		names[f.Name] = f.Name
-		if first.Scenario.Name != "" && slices.ContainsFunc(runs[1:], differs) {
-			names[f.Name] = inVariant(f.Name, first.Scenario.Name)
-		}
-	}
-	return names
-}
-
-// inVariant returns "fault (variant)", shortened to fit a label. Where both names are long, each gets half.
-func inVariant(fault, variant string) string {
-	const room = labelMax - 1 - len(" ()")
-	variant = text.Trim(variant, max(room/2, room-text.StringWidth(fault)))
-	return text.Trim(fault, room-text.StringWidth(variant)) + " (" + variant + ")"
-}
-
-// episodes returns the occurrences of a fault in a run that reach into the axis.
-func (x axis) episodes(o *experiments.Observation, fault string) (episodes []*experiments.Episode) {
-	for _, p := range o.Episodes {
-		if p.Fault == fault && p.From < x.to && p.To > x.from {
-			episodes = append(episodes, p)
-		}
-	}
-	return episodes
+	a.bands(faults, x, label)
 }
 
 // labelMax is what the names of tracks that look alike may take.
@@ -275,44 +235,4 @@ func (s Style) spark(x axis, t track) string {
 		}
 	}
 	return string(line)
-}
-
-// bands draws when each fault was on, and says what it did.
-func (a *answer) bands(o *experiments.Observation, names map[string]string, x axis, label int) {
-	for _, f := range o.Scenario.Faults {
-		episodes := x.episodes(o, f.Name)
-		if len(episodes) == 0 {
-			continue
-		}
-		bar, remark := a.style.band(x, episodes), effect(episodes)
-		line := text.Pad(text.Trim(names[f.Name], label-1), label, ' ') + a.style.paint(yellow, bar)
-		if label+text.StringWidth(bar)+2+text.StringWidth(remark) <= a.style.Columns() {
-			line += "  " + remark
-		} else if a.style.Verbose {
-			line += "\n" + strings.Repeat(" ", label) + remark
-		}
-		a.lines(line)
-	}
-}
-
-// band draws episodes on the axis.
-func (s Style) band(x axis, episodes []*experiments.Episode) string {
-	line := []rune(strings.Repeat(" ", x.columns))
-	for _, p := range episodes {
-		if p.Missed {
-			continue
-		}
-		for i := x.column(p.From); i <= x.column(p.To-1); i++ {
-			line[i] = []rune(s.glyphs().fault)[0]
-		}
-	}
-	return strings.TrimRight(string(line), " ")
-}
-
-// effect says what one episode did, or how many there were.
-func effect(episodes []*experiments.Episode) string {
-	if len(episodes) == 1 {
-		return episodes[0].Effect()
-	}
-	return words.Count(len(episodes), "occurrence")
 }
