@@ -127,7 +127,12 @@ func (p *progress) bar(s report.Style, elapsed time.Duration) string {
 		block = "█"
 	}
 	columns := cmp.Or(s.Width, 80)
-	width := max(5, min(30, columns-50))
+	// The room for the text does not follow its length, or the bar would change its width as it fills.
+	textRoom := 50
+	if p.unit == asPercentOfLimit {
+		textRoom = 64
+	}
+	width := max(5, min(30, columns-textRoom))
 	full := int(int64(width) * min(p.done, p.total) / max(1, p.total))
 	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), p.tell(elapsed))
 	return text.Trim(line, columns-1)
@@ -150,7 +155,7 @@ func (p *progress) line() {
 func (p *progress) tell(elapsed time.Duration) string {
 	done, total, what := p.done, p.total, p.what
 	if p.step != "" {
-		return fmt.Sprintf("%s: %d%% of the allowed computation", p.step, done)
+		return fmt.Sprintf("%s: %d%% of the simulation limit", p.step, done)
 	}
 	if done == 0 {
 		return "working on the first " + what
@@ -161,7 +166,7 @@ func (p *progress) tell(elapsed time.Duration) string {
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
 	switch p.unit {
 	case asPercentOfLimit:
-		return fmt.Sprintf("%d%% of the allowed computation, up to %v to go", 100*done/total, left.Round(time.Second))
+		return fmt.Sprintf("%d%% of the simulation limit (--budget), up to %v to go", 100*done/total, left.Round(time.Second))
 	case asPercentOfWork:
 		return fmt.Sprintf("%d%% of the %s, about %v to go", done, what, left.Round(time.Second))
 	}

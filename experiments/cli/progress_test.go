@@ -31,3 +31,11 @@ func TestAPercentageIsNotShownAsACount(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestTheBarLeavesRoomForTheLongestText(t *testing.T) {
+	p := progress{done: 10, total: 100, what: "trials", unit: asPercentOfLimit}
+	want := "|=               | 10% of the simulation limit (--budget), up to 1h15m9s to go"
+	if got := p.bar(report.Style{Width: 80}, 501*time.Second); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
