@@ -27,7 +27,7 @@ what to change. The templates are web-shop, pipeline, two-regions and
 replicated-store.
 
 Without flags, create a small Go module in DIR, which must be empty or new. It has
-a 40-line protocol with a deliberate bug, a scenario that exposes the bug, and a
+a short protocol with a deliberate bug, a scenario that exposes the bug, and a
 test. Its first build downloads the dependencies of nines, unless Go has cached
 them.
 

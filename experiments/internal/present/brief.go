@@ -104,7 +104,9 @@ func YearBrief(y OneYear) Brief {
 	}
 	b := Brief{Gist: availabilityOrBounds(r, "Between"), Headline: strings.Join(append(sentences, topCauseSentences(alone)...), " ")}
 	bad, unseen := downtimeAndAllowance(r)
-	if !isFarBelowUpperBound(r) { // a bound in nines would look worse than the estimate of a worse design
+	// A very uncertain estimate is not put in nines: only its lower bound could be shown, which may rank
+	// the design below a worse one whose estimate is precise.
+	if !isFarBelowUpperBound(r) {
 		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
 	} else if y.Interrupted {
 		b.Gist, b.Facts = earlyGist(r), []string{triedModes(r)}

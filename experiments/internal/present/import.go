@@ -184,7 +184,8 @@ func fitRow(f importer.Fit) table.Row {
 	return row
 }
 
-// short formats v with no decimals from 100 up, one decimal from 1 up, and two significant digits below 1.
+// short formats v with no decimals from 100 up, one decimal from 1 up, and two significant digits below 1,
+// but never more than five decimals.
 func short(v float64) string {
 	decimals := 0
 	if v > 0 && v < 1 {

@@ -49,7 +49,7 @@ func causeNotes(r *spof.Result) (notes []string) {
 		}
 	}
 	if explained != nil {
-		notes = append(notes, "Some requests keep failing if "+lossNamesWithOr(explained, namesInSentence)+" fails: there is no health check for "+listUpTo(words.Quoted(systems), namesInSentence)+
+		notes = append(notes, "Some requests keep failing if "+lossNamesWithOr(explained, namesInSentence)+" fails: there is no active health check for "+listUpTo(words.Quoted(systems), namesInSentence)+
 			", so a crashed machine still receives requests. To add a health check, set `check: 5s`.")
 	}
 	if unexplained != nil {

@@ -26,7 +26,7 @@ func measuresOfLedgers() []*experiments.Measure {
 			Doc: "How many operations took effect more than once, such as double charges. Compensations " +
 				"are excluded. An operation is counted in the period in which it first took effect."},
 		{Name: "repeat-rate", Args: timed, Unit: experiments.Share, Evaluate: repeatRate,
-			Clause: "VALUE of the operations that took effect at SYSTEM WHEN did so more than once", Label: "operations done twice at SYSTEM WHEN",
+			Clause: "VALUE of the operations that took effect at SYSTEM WHEN did so more than once", Label: "share of operations done twice at SYSTEM WHEN",
 			Title: "share of operations done twice", Example: "repeat-rate(pay)",
 			Doc: "The share of operations that took effect more than once, among all that took effect. See `repeated`."},
 		{Name: "oversold", Args: system, Unit: experiments.Count, Whole: true, Check: hasStock, Evaluate: oversold,

@@ -97,7 +97,7 @@ func differences() []experiments.Difference {
 		{Product: cassandra, Text: "With read_repair NONE, Cassandra queries only as many replicas as the consistency level needs. With " +
 			"`repair: off`, the model queries all replicas and uses the first responses."},
 		{Product: cassandra, Text: "Cassandra reads the value from one replica and digests from the others, and reads again if they " +
-			"differ. In the model every replica sends its value, so a read that triggers a repair takes one round trip less."},
+			"differ. In the model each replica that is queried sends its value, so a read that triggers a repair takes one round trip less."},
 		{Product: cassandra, Text: "A speculative retry queries at most one more replica, and none at EACH_QUORUM. In the model it works " +
 			"at every consistency level, and a read also tries another replica for each one that refuses or times out."},
 		{Product: cassandra, Text: "The dynamic snitch avoids a slow replica for up to 10 minutes. In the model, a coordinator with " +

@@ -58,7 +58,7 @@ differences:
   - id: two-sentinels
     direction: pessimistic
     when: key(hear) = majority and events(takeover) = 0 and events(suspicion) > 0 and machines = 2 and sum(arbiters) = 0 and given(hear) = false
-    text: "In the model the only two Sentinels fail with their servers. If most of yours stay up, they fail over: set `hear: manager`."
+    text: "With two machines and a quorum of 1, the model has one Sentinel on each, so a crash leaves no majority for a failover. If most of yours stay up, set `hear: manager`."
   - id: sentinel-survives
     direction: pessimistic
     when: key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0
