@@ -144,15 +144,16 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	if len(tracks) == 0 {
 		return
 	}
-	o, faults := runs[0], a.faultRows(runs)
+	o, faults := runs[0], a.style.faultRows(runs)
+	faultLabels := a.faultLabels(faults, len(runs))
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
 		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
 	}
-	for _, row := range faults {
-		label = max(label, text.StringWidth(row.name))
-	}
 	label = min(label+padding, labelMax)
+	for _, name := range faultLabels {
+		label = max(label, text.StringWidth(name)+padding)
+	}
 	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest))}
 	lines := a.sparks(x, tracks)
 	for _, l := range lines {
@@ -177,7 +178,7 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
 		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
-	a.bands(faults, x, label)
+	a.bands(faults, faultLabels, x, label)
 }
 
 // labelMax is what the names of tracks that look alike may take.

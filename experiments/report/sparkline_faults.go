@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -9,49 +10,66 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// faultRow is the row of one fault under a timeline.
+// faultRow is a row under a timeline: when a fault was on, in the variants that have it at the same times.
 type faultRow struct {
-	name     string
-	episodes []*experiments.Episode
+	fault    string
+	variants []string
+	episodes []*experiments.Episode // of the first of these variants
 }
 
-// faultRows returns a row for each fault that occurs in any of the runs, taken from the first run that
-// has it. If the row does not hold for all variants, its name says so.
-func (a *answer) faultRows(runs []*experiments.Observation) (rows []faultRow) {
-	// The width of the real axis depends on the names, so the rows are compared at the greatest width.
+// rowsPerFault limits the rows of one fault. A random fault may have other times in every variant, and so
+// many rows would push the timeline off the screen. Such a fault keeps only its first row.
+const rowsPerFault = 2
+
+// faultRows returns the rows of the faults that occur in any of the runs.
+func (s Style) faultRows(runs []*experiments.Observation) (rows []faultRow) {
+	// The width of the real axis depends on the labels, so the rows are compared at the greatest width.
 	x := axis{runs[0].Scenario.Window.From, runs[0].Scenario.Window.To, sparkMax}
-	drawn := make(map[string]bool)
+	var faults []string
 	for _, o := range runs {
 		for _, f := range o.Scenario.Faults {
-			episodes := x.episodes(o, f.Name)
-			if episodes == nil || drawn[f.Name] {
+			faults = words.Once(faults, f.Name)
+		}
+	}
+	for _, fault := range faults {
+		var distinct []faultRow
+		for _, o := range runs {
+			episodes := x.episodes(o, fault)
+			if episodes == nil {
 				continue
 			}
-			drawn[f.Name] = true
-			alike := 0
-			for _, other := range runs {
-				if others := x.episodes(other, f.Name); others != nil && a.style.band(x, others) == a.style.band(x, episodes) {
-					alike++
-				}
+			looksAlike := func(row faultRow) bool { return s.band(x, row.episodes) == s.band(x, episodes) }
+			if i := slices.IndexFunc(distinct, looksAlike); i >= 0 {
+				distinct[i].variants = append(distinct[i].variants, o.Scenario.Name)
+			} else {
+				distinct = append(distinct, faultRow{fault, []string{o.Scenario.Name}, episodes})
 			}
-			rows = append(rows, faultRow{a.faultLabel(f.Name, o.Scenario.Name, alike, len(runs)), episodes})
 		}
+		if len(distinct) > rowsPerFault {
+			distinct = distinct[:1]
+		}
+		rows = append(rows, distinct...)
 	}
 	return rows
 }
 
-// faultLabel names a row that was taken from one variant, and holds for so many of all. It never
-// shortens the variant's name, because the rest could match another variant.
-func (a *answer) faultLabel(fault, variant string, holdsFor, all int) string {
-	const room = labelMax - 1
-	if holdsFor == all {
-		return fault
+// faultLabels names the rows of a timeline with so many runs. The label of a row that does not hold for
+// all of them says so, and may take half of the width: shortened names could be mistaken for each other.
+func (a *answer) faultLabels(rows []faultRow, runs int) (labels []string) {
+	room := max(labelMax, a.style.Columns()/2) - padding
+	for _, row := range rows {
+		named := row.fault + " (" + row.variants[0] + ")"
+		switch {
+		case len(row.variants) == runs:
+			labels = append(labels, text.Trim(row.fault, room))
+		case len(row.variants) == 1 && row.variants[0] != "" && text.StringWidth(named) <= room:
+			labels = append(labels, named)
+		default:
+			count := " (" + a.language.Text(words.Count(len(row.variants), "variant")) + ")"
+			labels = append(labels, text.Trim(row.fault, room-text.StringWidth(count))+count)
+		}
 	}
-	if named := fault + " (" + variant + ")"; holdsFor == 1 && variant != "" && text.StringWidth(named) <= room {
-		return named
-	}
-	count := " (" + a.language.Text(words.Count(holdsFor, "variant")) + ")"
-	return text.Trim(fault, room-text.StringWidth(count)) + count
+	return labels
 }
 
 // episodes returns the occurrences of a fault in a run that reach into the axis.
@@ -65,10 +83,10 @@ func (x axis) episodes(o *experiments.Observation, fault string) (episodes []*ex
 }
 
 // bands draws when each fault was on, and says what it did.
-func (a *answer) bands(rows []faultRow, x axis, label int) {
-	for _, row := range rows {
+func (a *answer) bands(rows []faultRow, names []string, x axis, label int) {
+	for i, row := range rows {
 		bar, remark := a.style.band(x, row.episodes), effect(row.episodes)
-		line := text.Pad(text.Trim(row.name, label-1), label, ' ') + a.style.paint(yellow, bar)
+		line := text.Pad(names[i], label, ' ') + a.style.paint(yellow, bar)
 		if label+text.StringWidth(bar)+2+text.StringWidth(remark) <= a.style.Columns() {
 			line += "  " + remark
 		} else if a.style.Verbose {
@@ -78,14 +96,20 @@ func (a *answer) bands(rows []faultRow, x axis, label int) {
 	}
 }
 
-// band draws episodes on the axis.
+// band draws episodes on the axis. An episode fills every column that it touches, but gives up its end
+// where that would hide the pause before the next one, so that a flapping fault does not look constant.
 func (s Style) band(x axis, episodes []*experiments.Episode) string {
 	line := []rune(strings.Repeat(" ", x.columns))
-	for _, p := range episodes {
+	for n, p := range episodes {
 		if p.Missed {
 			continue
 		}
-		for i := x.column(p.From); i <= x.column(p.To-1); i++ {
+		first, last := x.column(p.From), x.column(p.To-1)
+		if n+1 < len(episodes) && !episodes[n+1].Missed && episodes[n+1].From > p.To {
+			pause := x.column(episodes[n+1].From) - 1
+			last = max(first, min(last, pause-1))
+		}
+		for i := first; i <= last; i++ {
 			line[i] = []rune(s.glyphs().fault)[0]
 		}
 	}
