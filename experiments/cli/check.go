@@ -50,7 +50,8 @@ to the level given by --rule. nines explain anomalies lists the anomalies that a
 detected.
 
 The exit code is 0 if the history satisfies the model, 1 if it violates it, 2 if a
-file cannot be read, and 3 (undecided) if the search reached the limit of --steps.`,
+file cannot be read, and 3 (undecided) if the search reached the limit of --steps
+or the checker cannot handle the history. The output gives the reason.`,
 		Example: `  nines check store/latest/history.edn
   nines check --rule read-your-writes run.jsonl
   nines check --rule snapshot-isolation list-append.json`,

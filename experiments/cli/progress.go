@@ -127,14 +127,16 @@ func (p *progress) bar(s report.Style, elapsed time.Duration) string {
 		block = "█"
 	}
 	columns := cmp.Or(s.Width, 80)
-	// The room for the text does not follow its length, or the bar would change its width as it fills.
-	textRoom := 50
+	// The text gets room for its usual length, so that the bar keeps its width as it fills. Only a
+	// longer text, such as that of a step with a long name, takes more from the bar.
+	const frame = len("|| ") + 1
+	told, textRoom := p.tell(elapsed), 50
 	if p.unit == asPercentOfLimit {
 		textRoom = 64
 	}
-	width := max(5, min(30, columns-textRoom))
+	width := max(5, min(30, columns-max(textRoom, text.StringWidth(told)+frame)))
 	full := int(int64(width) * min(p.done, p.total) / max(1, p.total))
-	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), p.tell(elapsed))
+	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), told)
 	return text.Trim(line, columns-1)
 }
 

@@ -38,4 +38,9 @@ func TestTheBarLeavesRoomForTheLongestText(t *testing.T) {
 	if got := p.bar(report.Style{Width: 80}, 501*time.Second); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
+	p.step = `availability of variant "three-replicas"`
+	want = `|       | availability of variant "three-replicas": 10% of the simulation limit`
+	if got := p.bar(report.Style{Width: 80}, time.Second); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }
