@@ -120,6 +120,15 @@ func (p *progress) show() {
 // eraseRest clears a terminal's line from the cursor on.
 const eraseRest = "\x1b[K"
 
+// Widths of a progress line, in columns. The text gets room for its usual length, so that the bar keeps
+// its width as it fills. Only a longer text, such as a step with a long name, takes more from the bar.
+const (
+	barMin, barMax = 5, 30
+	barFrame       = len("|| ") + 1 // the last column stays empty
+	countRoom      = barFrame + len("1000000 of 1000000 runs, about 10h15m10s to go")
+	limitRoom      = barFrame + len("10% of the simulation limit (--budget), up to 1h15m10s to go")
+)
+
 // bar stays narrower than the terminal, because a line that wraps cannot be drawn over.
 func (p *progress) bar(s report.Style, elapsed time.Duration) string {
 	block := "="
@@ -127,14 +136,12 @@ func (p *progress) bar(s report.Style, elapsed time.Duration) string {
 		block = "█"
 	}
 	columns := cmp.Or(s.Width, 80)
-	// The text gets room for its usual length, so that the bar keeps its width as it fills. Only a
-	// longer text, such as that of a step with a long name, takes more from the bar.
-	const frame = len("|| ") + 1
-	told, textRoom := p.tell(elapsed), 50
+	told, room := p.tell(elapsed), countRoom
 	if p.unit == asPercentOfLimit {
-		textRoom = 64
+		room = limitRoom
 	}
-	width := max(5, min(30, columns-max(textRoom, text.StringWidth(told)+frame)))
+	room = max(room, barFrame+text.StringWidth(told))
+	width := max(barMin, min(barMax, columns-room))
 	full := int(int64(width) * min(p.done, p.total) / max(1, p.total))
 	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), told)
 	return text.Trim(line, columns-1)
@@ -156,8 +163,8 @@ func (p *progress) line() {
 // tell puts progress in words.
 func (p *progress) tell(elapsed time.Duration) string {
 	done, total, what := p.done, p.total, p.what
-	if p.step != "" {
-		return fmt.Sprintf("%s: %d%% of the simulation limit", p.step, done)
+	if p.step != "" { // it comes last, where a narrow terminal cuts the line
+		return fmt.Sprintf("%d%% of the simulation limit: %s", done, p.step)
 	}
 	if done == 0 {
 		return "working on the first " + what

@@ -39,7 +39,7 @@ func TestTheBarLeavesRoomForTheLongestText(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	p.step = `availability of variant "three-replicas"`
-	want = `|       | availability of variant "three-replicas": 10% of the simulation limit`
+	want = `|       | 10% of the simulation limit: availability of variant "three-replicas"`
 	if got := p.bar(report.Style{Width: 80}, time.Second); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
