@@ -78,7 +78,7 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	sources := input.Sources{Profiles: m.profiles, Environment: m.environment, OwnFiles: append([]string{m.output}, m.with...)}
+	sources := input.Sources{Profiles: m.profiles, Environment: m.environment, OwnFiles: append([]string{m.output, m.questionsFile()}, m.with...)}
 	p := m.newProgress("megabytes", 0)
 	err = sources.ReadPaths(paths, m.in, func(done, total int64) { p.update(done>>20, total>>20) })
 	if p.end(); err != nil {

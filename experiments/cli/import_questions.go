@@ -15,13 +15,17 @@ import (
 // questionsEnding replaces that of the scenario in the name of its questions.
 const questionsEnding = ".questions.yaml"
 
+func (m *importing) questionsFile() string {
+	return strings.TrimSuffix(m.output, filepath.Ext(m.output)) + questionsEnding
+}
+
 // writeQuestions puts the open questions beside the scenario. A file of that name is kept, because it
 // may have the user's answers. A failure is only a warning: the scenario is written, and the report has the questions too.
 func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 	if info, err := os.Stat(m.output); err != nil || !info.Mode().IsRegular() || strings.HasPrefix(m.output, "/dev/std") {
 		return
 	}
-	name := strings.TrimSuffix(m.output, filepath.Ext(m.output)) + questionsEnding
+	name := m.questionsFile()
 	if _, err := os.Lstat(name); err == nil {
 		answer.QuestionsFile, answer.QuestionsKept = name, true
 		return
