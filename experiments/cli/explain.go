@@ -89,7 +89,7 @@ name as a topic, write ./NAME.`,
 		},
 	}
 	c.add(command)
-	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print the full reference of a kind or product, the default values of a lesson, or all results of a folder")
+	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print the full reference of a kind or product, the default values of a scenario, or all results of a folder")
 	a.completeFlags(command, nil)
 	return command
 }
@@ -142,6 +142,7 @@ func (a *app) explainElse(name string, c *choice) error {
 		return err
 	}
 	p := a.page()
+	p.Verbose = c.verbose
 	a.printWarnings(f.DataWarnings...)
 	p.Heading(name + ", a scenario")
 	p.Line("")

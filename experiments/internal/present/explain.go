@@ -74,11 +74,13 @@ func (p *Page) Key(c Catalog, name string) bool {
 }
 
 // Scenario describes a scenario without running it: its question and lesson, its setup, its
-// variants with their expectations, and its challenge. The setup includes the default values.
-func (p *Page) Scenario(f *experiments.File) { p.scenario(f, f.Tree, "") }
-
-// scenario is Scenario with the setup taken from tree, and an optional hint below it.
-func (p *Page) scenario(f *experiments.File, tree *document.Node, hint string) {
+// variants with their expectations, and its challenge. The setup has default values only if the page is
+// verbose, because they would bury the keys that the author wrote.
+func (p *Page) Scenario(f *experiments.File) {
+	tree := f.Written
+	if p.Verbose {
+		tree = f.Tree
+	}
 	p.Heading(p.Language.Text(f.Title))
 	p.question(f)
 	if f.Lesson != "" {
@@ -93,9 +95,9 @@ func (p *Page) scenario(f *experiments.File, tree *document.Node, hint string) {
 		}
 	}
 	p.Verbatim(string(document.Print(document.NewMap(entries...))))
-	if hint != "" {
+	if !p.Verbose {
 		p.Line("")
-		p.say(hint)
+		p.say("-v adds the default values. `nines explain KEY` describes a key.")
 	}
 	p.variants(f)
 	p.Line("")

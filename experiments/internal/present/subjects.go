@@ -47,22 +47,26 @@ func (c Catalog) Names() (names []string) {
 	return names
 }
 
-// Called returns all subjects with the given name. Topics and kinds of systems come first, ahead of a
-// lesson that is named after them.
-func (c Catalog) Called(name string) (found []Subject) {
+// Called returns all subjects with the given name, with the likeliest meaning first.
+func (c Catalog) Called(name string) []Subject {
 	if name == "modeling" { // the American spelling
 		name = "modelling"
 	}
+	var concepts, others, events []Subject
 	for _, s := range c.subjects(func(lesson string) bool { return lesson == name }) {
-		isConcept := s.Kind == "topic" || s.Kind == "system"
-		switch {
-		case s.Name == name && isConcept:
-			found = slices.Insert(found, 0, s)
-		case s.Name == name:
-			found = append(found, s)
+		if s.Name != name {
+			continue
+		}
+		switch s.Kind {
+		case "topic", "system": // ahead of a lesson that is named after them
+			concepts = slices.Insert(concepts, 0, s)
+		case "event": // few scenarios name an event, whereas nearly all have a key such as `open`
+			events = append(events, s)
+		default:
+			others = append(others, s)
 		}
 	}
-	return found
+	return slices.Concat(concepts, others, events)
 }
 
 // Subjects returns everything that can be explained.
@@ -158,11 +162,7 @@ func (c Catalog) Shipped(name string) Subject {
 			p.Paragraphs("cannot be decoded: " + err.Error())
 			return
 		}
-		if p.Verbose {
-			p.Scenario(f)
-		} else { // the defaults would bury the few keys that the lesson is about
-			p.scenario(f, c.lessonYAML(name), "-v adds the default values. `nines explain KEY` describes a key.")
-		}
+		p.Scenario(f)
 	}}
 }
 
