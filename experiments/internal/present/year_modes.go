@@ -169,9 +169,9 @@ func uncertaintySentences(all []OneYear) []string {
 func whyDoubted(d *year.Doubt, m year.Mode) string {
 	switch {
 	case !m.Tried:
-		return "it has had no trial"
+		return "it was not simulated"
 	case d.Kind == year.NotTried:
-		return "some of its targets or longer repairs have had no trial"
+		return "some of its targets or longer repairs were not simulated"
 	case d.Kind == year.NotSimulated:
 		return "the simulation does not cover " + d.What
 	case d.Kind == year.NotProvoked:

@@ -93,8 +93,8 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 func TestAnUndecidedAnswerBeginsWithItsDoubt(t *testing.T) {
 	y := undecidedYear(triedMode("wear", 12), untriedMode("zone", false, 900))
 	for want, doubt := range map[string]year.Doubt{
-		`"zone": it has had no trial`:                                            {Mode: 1, Kind: year.NotProvoked},
-		`"wear": some of its targets or longer repairs have had no trial`:        {Kind: year.NotTried},
+		`"zone": it was not simulated`:                                           {Mode: 1, Kind: year.NotProvoked},
+		`"wear": some of its targets or longer repairs were not simulated`:       {Kind: year.NotTried},
 		`"wear": it has had only 3 trials`:                                       {Kind: year.FewTrials},
 		`"wear": the simulation does not cover the timers of db`:                 {Kind: year.NotSimulated, What: "the timers of db"},
 		`"wear": it was not stress-tested for overload collapse`:                 {Kind: year.NotProvoked},

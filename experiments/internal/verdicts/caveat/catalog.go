@@ -80,7 +80,7 @@ var major = []entry{
 	{code: AssumedRestart, text: "The estimate assumes that {names} is restarted {1} after the repair (--rescue), to close its connections."},
 	{
 		code: NotPromoted, direction: Pessimistic,
-		text:   "A standby of {names} was not promoted, because it was more than {1} writes behind.",
+		text:   "At least once, a standby of {names} was not promoted, because it was more than {1} writes behind.",
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
 	},
 	{
