@@ -83,7 +83,7 @@ func TestDamageToDisks(t *testing.T) {
 		{"{rot: A1, sectors: 3, at: 6s}", false, true, "damaged 3 sectors"},
 		{"{latent-error: A1, sectors: 100, at: 6s}", false, false, "damaged 8 sectors"},
 		{"{lost-writes: A1, share: 100%, at: 1s}", false, true, ""},
-		{"{amnesia: A1, at: 6s, for: 1s}", false, true, "dropped 0 messages"},
+		{"{amnesia: A1, at: 6s, for: 1s}", false, true, "dropped 0 network messages"},
 	} {
 		w := build(t, "load: {left: {calls: store, open: 1/y}}\nfaults:\n  f: "+test.fault+"\n  crash: {crash: A1, at: 5s, for: 500ms}\n").at("2s")
 		page := make([]byte, 4096)

@@ -104,7 +104,7 @@ func (c crash) Strike(w *experiments.World, _ *experiments.Fault, targets [][]no
 		if !over {
 			total = lost(w, targets) - before
 		}
-		return "dropped " + words.Count(total, "message")
+		return "dropped " + words.Count(total, "network message")
 	}
 	return strike
 }

@@ -99,6 +99,7 @@ func populated(groups [][]nodes.ID) (kept [][]nodes.ID) {
 // describe tells in words what a fault of the network has done.
 func describe(e network.Effect) string {
 	var parts []string
+	noun := "network message" // said once, so that nobody reads it as the messages of a queue
 	for _, done := range []struct {
 		verb  string
 		count uint64
@@ -107,7 +108,8 @@ func describe(e network.Effect) string {
 		{"duplicated", e.Duplicated}, {"reordered", e.Reordered}, {"damaged", e.Damaged}, {"set back", e.Retried},
 	} {
 		if done.count > 0 {
-			parts = append(parts, done.verb+" "+words.Count(done.count, "message"))
+			parts = append(parts, done.verb+" "+words.Count(done.count, noun))
+			noun = "message"
 		}
 	}
 	if parts == nil {

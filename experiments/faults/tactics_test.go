@@ -204,7 +204,7 @@ func TestTacticsWrittenOut(t *testing.T) {
 }
 
 func TestALateMessageOfNoSuchKindHasMissed(t *testing.T) {
-	for kind, effect := range map[string]string{"heartbeat": "held 1 message", "hartbeat": "affected no message"} {
+	for kind, effect := range map[string]string{"heartbeat": "held 1 network message", "hartbeat": "affected no message"} {
 		p := runWith(t, systems.Builtin(), "raft", "{f: {late-message: store.1, message: "+kind+", at: 1s, for: 1s}}", 1).Episodes[0]
 		if p.Effect() != effect || p.Missed != (kind == "hartbeat") {
 			t.Errorf("%s: it %s; missed: %t", kind, p.Effect(), p.Missed)

@@ -199,5 +199,5 @@ func (a *answer) closing(c Closing) {
 	if t := Count(a.result); t.All() > 0 {
 		size += fmt.Sprintf("; %d of %s met", t.Met, words.Count(t.All(), "expectation"))
 	}
-	a.line("%s%s", label("digest"), a.language.Text(fmt.Sprintf("%v of %s", Digest(a.result.Digest), size)))
+	a.line("%s%s", label("digest"), a.language.Text(fmt.Sprintf("%v (event hash) of %s", Digest(a.result.Digest), size)))
 }

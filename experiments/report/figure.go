@@ -47,7 +47,7 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 		}
 		tracks = append(tracks, track{c.name, sparkMax, func(x axis, top int64) []int64 { return c.heights(x, top, largest) }})
 	}
-	scale, what, runs := ScaleOf(e, largest), e.Text, "run 0 of each variant"
+	scale, what, runs := ScaleOf(e, largest), e.Text, a.firstRunsOf(len(observed))
 	if len(variants) == 1 {
 		what, runs = e.Measure.Name, "first run"
 	}

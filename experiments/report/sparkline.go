@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"math"
 	"math/bits"
 	"slices"
@@ -77,7 +78,16 @@ func (a *answer) contrast(variants []run.Variant) {
 			}
 		}
 	}
-	a.timeline(runs, "availability of "+strconv.Quote(load)+", run 0 of each variant", tracks)
+	a.timeline(runs, "availability of "+strconv.Quote(load)+", "+a.firstRunsOf(len(runs)), tracks)
+}
+
+// firstRunsOf says which runs a timeline of so many variants shows. It leaves out those that
+// lack its measure, or that cover another period.
+func (a *answer) firstRunsOf(drawn int) string {
+	if all := len(a.result.Variants); drawn < all {
+		return fmt.Sprintf("run 0 in %d of %d variants", drawn, all)
+	}
+	return "run 0 of each variant"
 }
 
 // againMax is how many events a run may have to be made again to be drawn: a
@@ -144,15 +154,14 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	if len(tracks) == 0 {
 		return
 	}
-	o, faults := runs[0], a.style.faultRows(runs)
-	faultLabels := a.faultLabels(faults, len(runs))
+	o, faults := runs[0], a.faultRows(runs)
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
 		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
 	}
 	label = min(label+padding, labelMax)
-	for _, name := range faultLabels {
-		label = max(label, text.StringWidth(name)+padding)
+	for _, row := range faults {
+		label = max(label, text.StringWidth(row.label)+padding)
 	}
 	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest))}
 	lines := a.sparks(x, tracks)
@@ -178,7 +187,7 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
 		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
-	a.bands(faults, faultLabels, x, label)
+	a.bands(faults, x, label)
 }
 
 // labelMax is what the names of tracks that look alike may take.

@@ -10,21 +10,28 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// faultRow is a row under a timeline: when a fault was on, in the variants that have it at the same times.
+// faultRow is a row under a timeline.
 type faultRow struct {
-	fault    string
-	variants []string
-	episodes []*experiments.Episode // of the first of these variants
+	label    string
+	episodes []*experiments.Episode // to draw
+	remark   string                 // printed after them
 }
 
-// rowsPerFault limits the rows of one fault. A random fault may have other times in every variant, and so
-// many rows would push the timeline off the screen. Such a fault keeps only its first row.
+// faultTiming is when a fault was active, in the variants that have it at the same times.
+type faultTiming struct {
+	band     string // equal for times that a timeline cannot tell apart
+	variants []string
+	episodes []*experiments.Episode // of the first of these variants
+	effect   string                 // empty if it differs among them
+}
+
+// rowsPerFault limits the rows of one fault, unless the output is verbose. A random fault may have other
+// times in every variant, and so many rows would push the timeline off the screen.
 const rowsPerFault = 2
 
-// faultRows returns the rows of the faults that occur in any of the runs.
-func (s Style) faultRows(runs []*experiments.Observation) (rows []faultRow) {
-	// The width of the real axis depends on the labels, so the rows are compared at the greatest width.
-	x := axis{runs[0].Scenario.Window.From, runs[0].Scenario.Window.To, sparkMax}
+// faultRows returns the rows of the faults that occur in any of the runs. If a fault has more timings
+// than rows, its last row says which variants are not drawn.
+func (a *answer) faultRows(runs []*experiments.Observation) (rows []faultRow) {
 	var faults []string
 	for _, o := range runs {
 		for _, f := range o.Scenario.Faults {
@@ -32,44 +39,62 @@ func (s Style) faultRows(runs []*experiments.Observation) (rows []faultRow) {
 		}
 	}
 	for _, fault := range faults {
-		var distinct []faultRow
-		for _, o := range runs {
-			episodes := x.episodes(o, fault)
-			if episodes == nil {
-				continue
-			}
-			looksAlike := func(row faultRow) bool { return s.band(x, row.episodes) == s.band(x, episodes) }
-			if i := slices.IndexFunc(distinct, looksAlike); i >= 0 {
-				distinct[i].variants = append(distinct[i].variants, o.Scenario.Name)
-			} else {
-				distinct = append(distinct, faultRow{fault, []string{o.Scenario.Name}, episodes})
-			}
+		timings := a.style.faultTimings(fault, runs)
+		drawn := len(timings)
+		if drawn > rowsPerFault && !a.style.Verbose {
+			drawn = rowsPerFault - 1
 		}
-		if len(distinct) > rowsPerFault {
-			distinct = distinct[:1]
+		for _, t := range timings[:drawn] {
+			rows = append(rows, faultRow{a.faultLabel(fault, t.variants, len(runs)), t.episodes, t.effect})
 		}
-		rows = append(rows, distinct...)
+		var omitted []string
+		for _, t := range timings[drawn:] {
+			omitted = append(omitted, t.variants...)
+		}
+		if omitted != nil {
+			rows = append(rows, faultRow{label: a.faultLabel(fault, omitted, len(runs)), remark: a.language.Text("at other times; -v shows them")})
+		}
 	}
 	return rows
 }
 
-// faultLabels names the rows of a timeline with so many runs. The label of a row that does not hold for
-// all of them says so, and may take half of the width: shortened names could be mistaken for each other.
-func (a *answer) faultLabels(rows []faultRow, runs int) (labels []string) {
-	room := max(labelMax, a.style.Columns()/2) - padding
-	for _, row := range rows {
-		named := row.fault + " (" + row.variants[0] + ")"
-		switch {
-		case len(row.variants) == runs:
-			labels = append(labels, text.Trim(row.fault, room))
-		case len(row.variants) == 1 && row.variants[0] != "" && text.StringWidth(named) <= room:
-			labels = append(labels, named)
-		default:
-			count := " (" + a.language.Text(words.Count(len(row.variants), "variant")) + ")"
-			labels = append(labels, text.Trim(row.fault, room-text.StringWidth(count))+count)
+// faultTimings groups the runs in which a fault occurs by when it was active.
+func (s Style) faultTimings(fault string, runs []*experiments.Observation) (timings []faultTiming) {
+	// The width of the real axis depends on the labels, so the times are compared at the greatest width.
+	x := axis{runs[0].Scenario.Window.From, runs[0].Scenario.Window.To, sparkMax}
+	for _, o := range runs {
+		episodes := x.episodes(o, fault)
+		if episodes == nil {
+			continue
+		}
+		band := s.band(x, episodes)
+		i := slices.IndexFunc(timings, func(t faultTiming) bool { return t.band == band })
+		if i < 0 {
+			timings = append(timings, faultTiming{band, []string{o.Scenario.Name}, episodes, effect(episodes)})
+			continue
+		}
+		timings[i].variants = append(timings[i].variants, o.Scenario.Name)
+		if timings[i].effect != effect(episodes) {
+			timings[i].effect = ""
 		}
 	}
-	return labels
+	return timings
+}
+
+// faultLabel names a row that holds for some variants of a timeline with so many runs: "cut" if it holds
+// for all, or else "cut (abd, 2 more)". A label may take half of the width. Variants whose names do not
+// fit are counted instead, because shortened names could be mistaken for each other.
+func (a *answer) faultLabel(fault string, variants []string, runs int) string {
+	room := max(labelMax, a.style.Columns()/2) - padding
+	if len(variants) == runs {
+		return text.Trim(fault, room)
+	}
+	fewestNames := a.fit(variants, a.style.Columns())
+	if named := fault + " (" + fewestNames + ")"; variants[0] != "" && text.StringWidth(named) <= room {
+		return named
+	}
+	count := " (" + a.language.Text(words.Count(len(variants), "variant")) + ")"
+	return text.Trim(fault, room-text.StringWidth(count)) + count
 }
 
 // episodes returns the occurrences of a fault in a run that reach into the axis.
@@ -83,14 +108,19 @@ func (x axis) episodes(o *experiments.Observation, fault string) (episodes []*ex
 }
 
 // bands draws when each fault was on, and says what it did.
-func (a *answer) bands(rows []faultRow, names []string, x axis, label int) {
-	for i, row := range rows {
-		bar, remark := a.style.band(x, row.episodes), effect(row.episodes)
-		line := text.Pad(names[i], label, ' ') + a.style.paint(yellow, bar)
-		if label+text.StringWidth(bar)+2+text.StringWidth(remark) <= a.style.Columns() {
-			line += "  " + remark
-		} else if a.style.Verbose {
-			line += "\n" + strings.Repeat(" ", label) + remark
+func (a *answer) bands(rows []faultRow, x axis, labelWidth int) {
+	for _, row := range rows {
+		line := text.Pad(row.label, labelWidth, ' ')
+		bar := a.style.band(x, row.episodes)
+		if bar != "" {
+			line += a.style.paint(yellow, bar) + "  "
+		}
+		fits := text.StringWidthWithoutEscSequences(line+row.remark) <= a.style.Columns()
+		switch {
+		case fits || bar == "": // without a bar, the remark is all that the row says
+			line += row.remark
+		case a.style.Verbose && row.remark != "":
+			line += "\n" + strings.Repeat(" ", labelWidth) + row.remark
 		}
 		a.lines(line)
 	}

@@ -46,7 +46,7 @@ func ExampleRecord() {
 	// 1.500 s: fault "cut" begins: A1 is partitioned from site "B" (B1 and B2)
 	// 2.000 s: the read of key 7 by "probe" at A1 is refused at 2.110 s (no quorum: 1 report missing): query to B1 and B2 was dropped by fault "cut"
 	// 2.110 s: here cap-available(cut) is violated: the machine was up, the partition was not healed, and there was no answer: no quorum: 1 report missing
-	// 2.500 s: fault "cut" ends after 1 s; it dropped 2 messages
+	// 2.500 s: fault "cut" ends after 1 s; it dropped 2 network messages
 	// 5.000 s: the run ends: of 2 requests, 1 was served within the deadline, 1 was refused
 }
 
