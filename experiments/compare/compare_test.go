@@ -243,7 +243,7 @@ study:   {primary: lost(store), replications: 2}
 	if err := compared(t, compare.Of("a", r), compare.Of("b", r)).Write(&b, report.Style{}); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.HasPrefix(b.String(), "The system \"store\" lost 0 writes that it had acknowledged in A and in B.") {
+	if !strings.HasPrefix(b.String(), "The system \"store\" lost 0 writes that it had acknowledged in both results.") {
 		t.Error(b.String())
 	}
 }

@@ -125,9 +125,9 @@ func (c *Comparison) conclusion() string {
 	}
 	p, m := c.telling()
 	a, b := m.said(m.A), m.said(m.B)
-	told := m.Expression.Clause(a) + " in A, and " + b + " in B"
+	told := m.Expression.Clause(a) + " in result A, and " + b + " in result B"
 	if a == b {
-		told = m.Expression.Clause(a) + " in A and in B"
+		told = m.Expression.Clause(a) + " in both results"
 	}
 	if p.Name != "" {
 		told = fmt.Sprintf("With %q, %s", p.Name, told)
