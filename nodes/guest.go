@@ -68,11 +68,17 @@ func (n *Node) TenantsWorked() (worked time.Duration) {
 		return 0
 	}
 	for _, tenant := range n.machine.tenants {
-		if tenant.sharesCores() && tenant.cpu.quota == nil { // Worked is relative to a quota
-			worked += scale(tenant.Worked(), float64(tenant.cpu.spec.Cores)/float64(n.machine.cores))
-		}
+		worked += tenant.WorkedOnHost()
 	}
 	return worked
+}
+
+// WorkedOnHost returns the node's part of its host's TenantsWorked.
+func (n *Node) WorkedOnHost() time.Duration {
+	if n.machine == nil || !n.sharesCores() || n.cpu.quota != nil { // Worked is relative to a quota
+		return 0
+	}
+	return scale(n.Worked(), float64(n.cpu.spec.Cores)/float64(n.machine.cores))
 }
 
 // dispatch gives the free cores to the jobs that have waited longest.

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim"
@@ -26,7 +27,7 @@ import (
 type Probe struct {
 	*Candidate
 	Value      float64
-	Busy       []Resource // the busiest resource of each system, by falling utilisation
+	Busy       []Resource // the busiest resource of each system that can limit a goal, by falling utilisation
 	Yield      float64    // availability over all workloads
 	Overloaded bool       // a queue grows without bound, so the value is missed whatever the estimates say
 	Runs       int64
@@ -39,6 +40,8 @@ type Probe struct {
 	undecidable  bool    // more runs cannot produce a verdict
 	backlogGrows bool    // the backlog may be growing
 	backlogIn    string  // the system that holds that backlog; empty if it is requests awaiting a response
+
+	optionalOverload caveat.List // about busy systems that Busy leaves out
 
 	// The settings of the next runs.
 	wantedLength    time.Duration // their minimum length
@@ -203,7 +206,8 @@ func (c *Climb) look(p *Probe) error {
 	if c.options.Progress != nil {
 		c.options.Progress(c.done, c.options.Work)
 	}
-	p.Runs, p.Length, p.Busy = int64(len(p.samples)), s.Window.Length(), busiestOf(p.samples)
+	p.Runs, p.Length = int64(len(p.samples)), s.Window.Length()
+	p.Busy, p.optionalOverload = withoutBackground(busiestOf(p.samples), s, c.limit.Goals)
 	if err := c.judge(p); err != nil || !p.samplesOutdated {
 		return err
 	}
@@ -224,7 +228,7 @@ func (c *Climb) judge(p *Probe) error {
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
 	// Caveats on impact that no goal measures, such as requests whose work was never completed.
-	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...)
+	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...).With(p.optionalOverload...)
 	collapse := r.Variants[0].Collapse
 	metastable := collapse != nil && collapse.Tipping // some runs collapsed, and others did not
 	p.setCollapse(collapse, p.Settings[0].Text)

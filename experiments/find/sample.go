@@ -133,7 +133,7 @@ func busySeconds(w *experiments.World) (all []Resource) {
 	return all
 }
 
-// busiestTenant returns the system whose cores have been busiest on a host. It returns "" unless
+// busiestTenant returns the system that has used the most CPU time on a host. It returns "" unless
 // its tenants, the processes placed on it, do all of the host's work.
 func busiestTenant(w *experiments.World, host *nodes.Node) (name string) {
 	if host.Worked() > 0 || host.TenantsWorked() == 0 {
@@ -141,10 +141,14 @@ func busiestTenant(w *experiments.World, host *nodes.Node) (name string) {
 	}
 	var most time.Duration
 	for _, system := range w.Systems {
+		var worked time.Duration
 		for _, id := range system.Instance.Members() {
-			if n := w.Cluster.Node(id); n.Host() == host && n.Worked() > most {
-				name, most = system.Name, n.Worked()
+			if n := w.Cluster.Node(id); n.Host() == host {
+				worked += n.WorkedOnHost()
 			}
+		}
+		if worked > most {
+			name, most = system.Name, worked
 		}
 	}
 	return name

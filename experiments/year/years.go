@@ -38,6 +38,14 @@ type Flip struct {
 	Input string  `json:"input"` // "perYear", or "together"
 	Now   float64 `json:"now"`
 	At    float64 `json:"at"`
+
+	// Doubt is how far below At the value would be if all that was not simulated were downtime.
+	Doubt float64 `json:"doubt,omitempty"`
+}
+
+// newFlip returns the flip of an input. The values of b are in multiples of unit.
+func newFlip(fault, input string, now float64, b estimate.BreakEven, unit float64) Flip {
+	return Flip{fault, input, stats.Round(now), stats.Round(b.At * unit), stats.Round((b.At - b.Low) * unit)}
 }
 
 // Flips returns how far the rate of each risk may be off until the verdict changes, the nearest
@@ -48,11 +56,11 @@ func (s *Study) Flips() (flips []Flip) {
 	}
 	e := s.judged()
 	for _, r := range s.stage.Risks {
-		if factor := e.RateFactor(r, allowed(s.Goal)); factor > 0 {
-			flips = append(flips, Flip{r.Name, "perYear", stats.Round(r.PerYear), stats.Round(factor * r.PerYear)})
+		if factor := e.RateFactor(allowed(s.Goal), r); factor.At > 0 {
+			flips = append(flips, newFlip(r.Name, "perYear", r.PerYear, factor, r.PerYear))
 		}
-		if share := e.Together(r, allowed(s.Goal)); share > 0 {
-			flips = append(flips, Flip{r.Name, "together", r.Together, stats.Round(share)})
+		if share := e.Together(r, allowed(s.Goal)); share.At > 0 {
+			flips = append(flips, newFlip(r.Name, "together", r.Together, share, 1))
 		}
 	}
 	slices.SortStableFunc(flips, func(a, b Flip) int { return cmp.Compare(max(a.At/a.Now, a.Now/a.At), max(b.At/b.Now, b.Now/b.At)) })

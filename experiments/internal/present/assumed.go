@@ -35,10 +35,24 @@ func assumedBreakEvenNotes(y OneYear) []string {
 	isIncomplete := y.Unknown.What != "" || y.Interrupted
 	switch factor := y.AssumedFactor; {
 	case !applies || isIncomplete:
+	case isBreakEvenRange(factor, y.AssumedDoubt):
+		return []string{assumedBreakEvenRange(y)}
 	case factor > 1:
 		return []string{fmt.Sprintf(flipsAt, "missed", roughFactor(factor))}
 	case factor > 0:
 		return []string{fmt.Sprintf(flipsAt, "met", roughFactor(factor))}
 	}
 	return nil
+}
+
+// isBreakEvenRange reports whether a break-even value must be shown as a range, because what was not
+// simulated could lower it by more than "about" suggests.
+func isBreakEvenRange(at, doubt float64) bool {
+	const tolerance = 0.2 // relative; year leaves a sampling error of about this size, too
+	return doubt > tolerance*at
+}
+
+func assumedBreakEvenRange(y OneYear) string {
+	return fmt.Sprintf("Downtime may equal the error budget at %s to %s times the assumed failure rates.",
+		roughFactor(y.AssumedFactor-y.AssumedDoubt), roughFactor(y.AssumedFactor))
 }

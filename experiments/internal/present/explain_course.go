@@ -66,7 +66,7 @@ func (p *Page) challenge(f *experiments.File) {
 	}
 	p.Table(nil, rows)
 	p.Line("")
-	p.say("After a run, copy results/latest/scenario.yaml to mine.yaml, and change it. This command grades your copy:")
+	p.say("After a run, copy results/latest/scenario.yaml to mine.yaml, and change it. A solution may fail the lesson's own expectations. This command grades your copy:")
 	p.Line("")
 	p.Line("  %s", p.program.Command("grade", f.Name, "mine.yaml"))
 }

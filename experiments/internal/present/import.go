@@ -75,7 +75,7 @@ func (m *Imported) Headline() string {
 	case m.Refused != "":
 		return text + "It cannot be run as it is."
 	case m.Traces == 0:
-		return text + "Without traces, its service times and request rates are guesses."
+		return text + m.withoutTraces()
 	case m.Status == importer.Fits:
 		return text + "At the traced load and without faults, it fits the " + traces + "."
 	case m.Status == importer.Differs:
@@ -85,6 +85,22 @@ func (m *Imported) Headline() string {
 	default:
 		return text + "With " + traces + ", there are too few per endpoint to tell whether it fits."
 	}
+}
+
+// withoutTraces says which of the values that traces would give are still guesses after the corrections.
+func (m *Imported) withoutTraces() string {
+	isGuessed := func(key string) bool {
+		return slices.ContainsFunc(m.Guesses, func(g importer.Guess) bool { return strings.HasSuffix(g.Path, "."+key) })
+	}
+	switch times, rates := isGuessed("service"), isGuessed("open"); {
+	case times && rates:
+		return "Without traces, its service times and request rates are guesses."
+	case times:
+		return "Without traces, its service times are guesses."
+	case rates:
+		return "Without traces, its request rates are guesses."
+	}
+	return "There are no traces to compare it with."
 }
 
 func entryName(f importer.Fit) string { return strings.TrimSpace(f.System + " " + f.Endpoint) }

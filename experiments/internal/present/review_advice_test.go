@@ -2,6 +2,7 @@ package present
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"nines/experiments/internal/failure/remedy"
@@ -37,4 +38,29 @@ func TestAPartialEstimateIsNotCalledTheDowntime(t *testing.T) {
 	r, _ := shopReview(t)
 	r.Missed, r.BadMinutes.High = false, 100*r.BadMinutes.Value
 	demandInOrder(t, visible([]byte(onScreen(r))), "Availability is only known to be", "simulated so far")
+}
+
+func TestAnUncertainBreakEvenIsARange(t *testing.T) {
+	r, src := shopReview(t)
+	demandInOrder(t, visible(r.Page(src)), "Break-even rate", " 0.50 times as often")
+	r.Flips[0].Doubt = 1.5
+	demandInOrder(t, visible(r.Page(src)), "Break-even rate", "0.25 to 0.50 times as often")
+	note := sensitivityNotes(r.OneYear)[0]
+	demandInOrder(t, note, `"wear" occurs 1.5 to 3.0 times a year instead of 6.0`)
+	if language.Chinese.Text(note) == note {
+		t.Errorf("not translated: %s", note)
+	}
+	r.Flips[0].Doubt = r.Flips[0].At
+	demandInOrder(t, visible(r.Page(src)), "or less often", "0 to 0.50 times as often")
+}
+
+func TestAMetGoalDoesNotRuleOutDataLoss(t *testing.T) {
+	const remark = "No data loss was seen"
+	r, _ := shopReview(t)
+	r.Met, r.Missed = true, false
+	if text := visible([]byte(onScreen(r))); strings.Contains(text, remark) {
+		t.Errorf("a trial has lost data: %s", text)
+	}
+	r.Losses, r.Modes = 0, r.Modes[:1]
+	demandInOrder(t, visible([]byte(onScreen(r))), remark)
 }

@@ -122,7 +122,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 		text := paragraph(v.say("{1}.", one.Title), one.Saves, one.Machines, paragraph(one.Drawbacks...))
 		p.listItem(fmt.Sprintf("%d. ", i+1), text)
 	}
-	var more, differs, points, margin string
+	var more, differs, points, margin, losses string
 	if hidden := len(advice.Remedies) - len(shown); hidden > 0 {
 		more = v.say("The report has {1} more.", strconv.Itoa(hidden))
 	}
@@ -135,8 +135,12 @@ func (p *Page) review(r *Review, d detailLevel) {
 	if best.Met {
 		margin = v.assumedBreakEven() // how far the assumed failure rates are from changing the verdict
 	}
+	storesData, sawLoss := v.year.LossInterval != nil, v.year.Losses > 0 || losingStores(v.year.Modes) != nil
+	if best.Met && storesData && !sawLoss {
+		losses = v.say("No data loss was seen, which does not rule it out.")
+	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
-	p.notes([]string{paragraph(more, advice.Summary, margin, differs, points, paragraph(limits...)), v.capacityOnScreen()})
+	p.notes([]string{paragraph(more, advice.Summary, margin, losses, differs, points, paragraph(limits...)), v.capacityOnScreen()})
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

@@ -112,15 +112,24 @@ func (v yearView) knowsBreakEvenRates() bool {
 func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 	var details []string
 	for _, flip := range v.year.Flips {
-		switch {
-		case flip.Fault != f.Name || !v.knowsBreakEvenRates():
-		case flip.Input == "together":
-			details = append(details, v.say("{1} of failures also hitting a second target", roughPercent(flip.At)))
-		default:
-			factor := flip.At / flip.Now // the break-even rate over the current one
-			c.Text = v.say("every {1}", v.meanTime(meanGapAtRate(f, factor)))
-			details = append(details, v.say("{1} times as often", roughFactor(factor)))
+		if flip.Fault != f.Name || !v.knowsBreakEvenRates() {
+			continue
 		}
+		low := flip.At
+		if isBreakEvenRange(flip.At, flip.Doubt) {
+			low -= flip.Doubt
+		}
+		if flip.Input == "together" {
+			details = append(details, v.say("{1} of failures also hitting a second target", v.valueOrSpan(roughPercent(low), roughPercent(flip.At))))
+			continue
+		}
+		least, most := low/flip.Now, flip.At/flip.Now // the break-even rate over the current one
+		shortestGap := v.meanTime(meanGapAtRate(f, most))
+		c.Text = v.say("every {1}, or less often", shortestGap)
+		if least > 0 {
+			c.Text = v.say("every {1}", v.valueOrSpan(shortestGap, v.meanTime(meanGapAtRate(f, least))))
+		}
+		details = append(details, v.say("{1} times as often", v.valueOrSpan(roughFactor(least), roughFactor(most))))
 	}
 	c.Detail = v.list(details)
 	if len(details) == 2 {
@@ -128,6 +137,8 @@ func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 	}
 	return c
 }
+
+func (w wording) valueOrSpan(low, high string) string { return cmp.Or(w.span(low, high), high) }
 
 // meanGapAtRate returns the MTTF or period, in nanoseconds, at which a fault would occur factor times as often.
 // The repair time is part of each cycle and stays the same.
@@ -148,11 +159,11 @@ func (v yearView) ratesNote() string {
 	case !v.knowsBreakEvenRates():
 		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
 	case len(y.Flips) > 0:
-		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. An empty cell means that no such rate was found.")
+		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. It is a range where failures that were not simulated could lower it. An empty cell means that no such rate was found.")
 	case y.BadMinutes.Value > y.Budget:
 		flips = v.say("No single failure rate changes the verdict: whichever fault is removed, the downtime still exceeds the error budget.")
 	default:
-		flips = v.say("No single failure rate changes the verdict, as long as faults seldom overlap.")
+		flips = v.say("No single failure rate changes the verdict, as long as faults seldom overlap. This counts only the failure modes that were simulated.")
 	}
 	return paragraph(v.say("The times are averages (MTBF and MTTR)."), flips)
 }
@@ -162,6 +173,8 @@ func (v yearView) ratesNote() string {
 func (v yearView) assumedBreakEven() string {
 	switch factor := v.year.AssumedFactor; {
 	case len(v.year.Assumed) == 0 || !v.knowsBreakEvenRates():
+	case isBreakEvenRange(factor, v.year.AssumedDoubt):
+		return v.Text(assumedBreakEvenRange(v.year))
 	case factor > 1:
 		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))
 	case factor > 0:

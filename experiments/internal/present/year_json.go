@@ -23,7 +23,8 @@ type OneYear struct {
 	Shares []year.Share `json:"shares,omitempty"` // the ratio measures under measure.report
 
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
-	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"` // the factor on all assumed rates that changes the verdict
+	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"`    // the factor on all assumed rates that changes the verdict
+	AssumedDoubt  float64            `json:"assumedRatesFlipDoubt,omitempty"` // of that factor, as in year.Flip
 
 	Interrupted bool `json:"interrupted,omitempty"`
 

@@ -350,14 +350,19 @@ func sensitivityNotes(y OneYear) (notes []string) {
 		opposite = "met"
 	}
 	for _, f := range y.Flips[:min(notesMax, len(y.Flips))] {
-		format := "The goal would be %s if %q occurred about %s times a year instead of %s."
-		at, now := rough(f.At), rough(f.Now)
+		point := "The goal would be %s if %q occurred about %s times a year instead of %s."
+		span := "Downtime may equal the error budget if %q occurs %s to %s times a year instead of %s."
+		scale := 1.0
 		if f.Input == "together" {
-			format = "The goal would be %s if fault %q had together: %s%% instead of %s%%."
-			at, now = rough(100*f.At), rough(100*f.Now)
+			point = "The goal would be %s if fault %q had together: %s%% instead of %s%%."
+			span = "Downtime may equal the error budget if fault %q has together: %s%% to %s%% instead of %s%%."
+			scale = 100 // percent
 		}
-		if at != now {
-			notes = append(notes, fmt.Sprintf(format, opposite, f.Fault, at, now))
+		switch at, now := rough(scale*f.At), rough(scale*f.Now); {
+		case isBreakEvenRange(f.At, f.Doubt):
+			notes = append(notes, fmt.Sprintf(span, f.Fault, rough(scale*(f.At-f.Doubt)), at, now))
+		case at != now:
+			notes = append(notes, fmt.Sprintf(point, opposite, f.Fault, at, now))
 		}
 	}
 	return notes

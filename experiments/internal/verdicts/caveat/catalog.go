@@ -42,6 +42,7 @@ var major = []entry{
 		remedy: "Add capacity, or shed load with a short queue, cancellation (cancel) or a retry budget.",
 	},
 	{code: GuessedCapacity, text: "This is only a guess, because the capacity is guessed: {few}."},
+	{code: OptionalOverload, direction: Optimistic, text: "At that load, {names} may fall behind, but optional background work does not count."},
 	{
 		code: Unfinished, direction: Optimistic,
 		text:   "But the runs lasted only {1}, and at the end of one {2}.",

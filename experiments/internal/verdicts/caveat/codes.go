@@ -15,6 +15,7 @@ const (
 	UnobservedLoss    Code = "unobserved-loss"
 	CanCollapse       Code = "can-collapse"
 	GuessedCapacity   Code = "guessed-capacity"
+	OptionalOverload  Code = "optional-overload"
 	Unfinished        Code = "unfinished-run"
 	ScarceStock       Code = "scarce-stock"
 	Unstruck          Code = "fault-never-struck"

@@ -55,7 +55,18 @@ func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(
 
 // Needed returns the hard dependencies of the workloads: the systems reached through calls that are
 // not optional and have no adequate fallback.
-func Needed(s *experiments.Scenario) map[string]bool { return reach{onlyNeeded: true}.search(s) }
+func Needed(s *experiments.Scenario) map[string]bool { return reach{skip: isDispensable}.search(s) }
+
+// Background returns the systems that are reached only through optional calls for which no caller waits.
+// A request is neither slower nor less complete if they are overloaded.
+func Background(s *experiments.Scenario) map[string]bool {
+	isBackground := func(_ *experiments.Scenario, c Call) bool { return c.Optional && c.Detached }
+	systems := reachedIn(s)
+	for foreground := range (reach{skip: isBackground}).search(s) {
+		delete(systems, foreground)
+	}
+	return systems
+}
 
 // search returns the systems reachable from the workloads and from self-driven systems, and their
 // hosts.
@@ -94,7 +105,7 @@ type reach struct {
 	seen     map[entrance]bool
 	systems  map[string]bool // that are reached
 
-	onlyNeeded bool // skip dispensable calls
+	skip func(*experiments.Scenario, Call) bool // the calls not to follow; nil for none
 }
 
 // entrance is a node of the search: a system and one of its endpoints. Endpoints are separate
@@ -103,7 +114,7 @@ type entrance struct{ system, endpoint string }
 
 func (r *reach) follow(calls []Call) {
 	for _, c := range calls {
-		if r.onlyNeeded && isDispensable(r.scenario, c) {
+		if r.skip != nil && r.skip(r.scenario, c) {
 			continue
 		}
 		endpoint := ""
