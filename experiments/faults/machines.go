@@ -29,7 +29,7 @@ func machineFaults() []*experiments.FaultKind {
 			Example: "{pause: random(1, store), at: 10s, for: 800ms, every: exponential(5s)}",
 			Doc: "The machine freezes, as in a long garbage collection. Its clock keeps running. Messages that arrive " +
 				"meanwhile are handled when the fault ends. If processes share a machine, only the targeted processes " +
-				"freeze. A liveness probe ends the pause by restarting the process."},
+				"freeze. A failed liveness probe, or `supervisor.hung-after`, ends the pause by restarting the process."},
 		{Name: "slow", Machinewide: true, New: func() param.Grouped { return new(slow) },
 			Example: "{slow: A1, factor: 10, at: 10s, for: 30s}",
 			Doc:     "The machine still responds, but slowly. This is a grey failure: the machine is degraded without being down."},

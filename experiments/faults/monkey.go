@@ -22,7 +22,7 @@ func monkeyFault() *experiments.FaultKind {
 		Doc: "A random fault injector, as in chaos testing. It causes other faults at random times, and each run gets different " +
 			"ones. The trace shows each fault as you would write it in a scenario. The keys `every` and `for` set how often the " +
 			"faults occur and how long they last. Without these keys, both times are chosen at random for each run. All injected " +
-			"faults end at the time `until`, which by default is two thirds into the run.",
+			"faults end by the time `until`, which by default is two thirds into the run.",
 	}
 }
 
@@ -36,7 +36,7 @@ type monkey struct {
 func (m *monkey) Params() []param.Param {
 	return []param.Param{
 		{Name: "kinds", Value: param.Words(&m.kinds, prankNames()...),
-			Doc: "the kinds of fault that may be injected; default: all except those that destroy stored data"},
+			Doc: "the kinds of fault that may be injected; default: all except `late-message` and those that destroy stored data; `fail` is included"},
 		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "the most faults that may be active at the same time"},
 		{Name: "ambush", Value: param.Bool(&m.ambush),
 			Idle: param.Unless(func() bool { return !m.hasTactics() }, "`tactics` replaces `ambush`"),

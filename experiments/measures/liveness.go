@@ -21,7 +21,7 @@ func recovers() *experiments.Measure {
 		Args: []experiments.Arg{loadsArg, {Name: "grace", Type: experiments.ArgSpan, Doc: "how long the system may take to recover after the last fault has ended"}},
 		Doc: "A liveness check that clients are served again once all faults have ended and the grace period has passed. " +
 			"It is violated if, from then on, all requests of one kind fail, such as all writes or all requests to one endpoint. At least five requests must fail. " +
-			"A run is not checked if a fault never ends, or if a disk array has lost more disks than it tolerates.",
+			"A run is not checked if a fault never ends, or after a fatal data loss: the event `loss` of a `raid`, `hdfs` or `lent` system, or `metadata-lost` of a `log`.",
 	}
 }
 

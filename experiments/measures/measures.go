@@ -64,7 +64,7 @@ func availability() []*experiments.Measure {
 			Label:   "uptime of LOAD WHEN",
 			Title:   "uptime",
 			Example: "uptime(probe)",
-			Doc: "The share of time in which the service worked for its users. After a request succeeds, the service counts as up for that user until the user's next request. After a failure, it counts as down until then. The time before a user's first request is excluded, so set `measure.from` (the start of the measurement) if users send requests rarely. " +
+			Doc: "The share of time in which the service worked for its users. After a request succeeds, the service counts as up for that user until the user's next request. After a failure, it counts as down until then. A gap of more than 30 minutes counts as neither. The time before a user's first request is excluded, so set `measure.from` (the start of the measurement) if users send requests rarely. " +
 				"This is user-uptime (Hauer et al., NSDI 2020). With one user who sends requests at fixed intervals (`users: 1, arrivals: constant`), it is what a monitoring probe would report."},
 		{Name: "worst-uptime", Args: []experiments.Arg{loadsArg, {Name: "window", Type: experiments.ArgSpan, Doc: "the length of the window, such as 10s"}}, Unit: experiments.Share, Evaluate: worstUptime, Gather: KeepLoads,
 			Clause:  "in the worst WINDOW, the clients of LOAD were served VALUE of the time",
@@ -92,7 +92,7 @@ func availability() []*experiments.Measure {
 			Title:   "PERCENTILE recovery time",
 			Example: "rto(left, cut)",
 			Doc: "The recovery time, from a fault until a client is served again. The value is the median, or another percentile, over all clients and runs. Only requests sent after the fault count. " +
-				"A client that is not served again before the run ends counts as taking longer than was observed (Kaplan and Meier, 1958). A recovery time objective (RTO) is an upper limit on this time."},
+				"A client that is not served again before the run ends or the fault recurs counts as taking longer than was observed (Kaplan and Meier, 1958). A recovery time objective (RTO) is an upper limit on this time."},
 		{Name: "goodput", Synonyms: []string{"throughput"}, Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.PerOperation, Counts: "operations/s", Evaluate: goodput, Gather: successes.gather,
 			Clause:  "VALUE KIND per second from LOAD succeeded within the deadline WHEN",
 			Label:   "successful KIND from LOAD WHEN, per second",

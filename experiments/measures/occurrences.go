@@ -70,7 +70,7 @@ func occurrenceMeasures() []*experiments.Measure {
 			Label:   "time from one EVENT to the next WHEN",
 			Title:   "time between EVENTS",
 			Example: "mtbf(probe)",
-			Doc: "Mean time between failures. It is the total duration of all runs, divided by the number of events. The confidence interval (chi-squared) assumes a constant event rate. " +
+			Doc: "Mean time between failures. It is the total duration of all runs, divided by the number of events. If several systems can report the event, the duration counts once for each, so the result is per system. The confidence interval (chi-squared) assumes a constant event rate. " +
 				"If there was no event, only a lower bound is known." + ofRare + ofOutages + ofEvents},
 		{Name: "recovery", Args: slices.Concat(eventOrOutage[:2], []experiments.Arg{Percentile}, eventOrOutage[2:]), Unit: experiments.Recovery, Whole: true, Check: checkEventOrOutage, Evaluate: recoveries, Gather: gatherHappenings,
 			Clause:  "the PERCENTILE EVENT WHEN lasted VALUE",

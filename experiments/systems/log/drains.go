@@ -19,10 +19,11 @@ func drains() *experiments.Measure {
 		Doc: "Whether a log's consumers clear their backlog after the last fault. " +
 			"Take the midpoint between the end of that fault and the end of the run: the check holds if all records appended by then are committed, and every consumer group has finished with them. " +
 			"Lost records are not part of the backlog, so check the measure `lost` as well.\n\n" +
-			"The check is violated if a record stays uncommitted, or a group does not read a topic partition, for twice the sum of all timeouts. " +
-			"It is also violated by a rebalance loop, in which a group keeps receiving the same records. " +
+			"The check is violated if a topic partition has no leader, a record stays uncommitted, or a group does not read a partition, for twice as long as recovery should take. " +
+			"That time is estimated from the timeouts and the disk settings, plus 5s. " +
+			"The check is also violated by a rebalance loop, in which a group keeps receiving the same records. " +
 			"Otherwise the result is undecided: the consumers are overloaded, their calls fail, or the run needs more time after the last request (`measure.drain`).\n\n" +
-			"A run is not checked if a fault never ends. For a log without consumer groups, the check can be violated, but is never reported to hold. " +
+			"A run is not checked if a fault never ends, or after a fatal data loss (see `recovers`). For a log without consumer groups, the check can be violated, but is never reported to hold. " +
 			"`nines hunt` applies this check to every log.",
 	}
 }

@@ -52,7 +52,7 @@ func allMeasures() []*experiments.Measure {
 				"counts when it ends, unless its task attempt was stopped earlier. The figure `routes` shows where the data went."},
 		{Name: "finished", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: finished, Example: "finished(jobs)",
 			Doc: "Checks that every job submitted in the measurement window finished, and gives the reason if one did not. The check " +
-				"is violated if a job failed, was stopped at its deadline, or made no progress for longer than all timeouts. " +
+				"is violated if a job failed, was stopped at its deadline, or made no progress for longer than all timeouts plus a margin; this last case does not apply with `others`. " +
 				"It is undecided if the run ends while a job may still finish. It is reported even if the scenario does not list it."},
 		{Name: "correct", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: correct, Example: "correct(jobs)",
 			Doc: "Checks that each finished job has the same output as a sequential run of the program. For the jobs " +

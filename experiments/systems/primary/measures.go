@@ -33,7 +33,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Example: "failover(store, crash, promotion)",
 			Doc: "The median time from a fault on the primary to a given step of the failover. The steps are `suspicion` (a standby " +
 				"detects the failure), `decision` (a new primary is chosen), `promotion` (it starts serving) and `reroute` (DNS or the load balancer " +
-				"changes its target). If the run ends before the step, the time is treated as a lower bound (censored; Kaplan and Meier, 1958)."},
+				"changes its target). If the run ends or the fault recurs before the step, the time is treated as a lower bound (censored; Kaplan and Meier, 1958)."},
 		{Name: "accuracy", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Share, Whole: true,
 			Evaluate: queryAccuracy,
 			Clause:   "the failure detectors of SYSTEM had no false suspicion for VALUE of the time WHEN",

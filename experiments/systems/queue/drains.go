@@ -21,9 +21,9 @@ func drains() *experiments.Measure {
 		Doc: "Whether a queue clears its backlog after the last fault. " +
 			"Take the time from the end of that fault to the end of the run: the check holds if the queue is empty at any moment in the second half of it. " +
 			"Dead letters do not count.\n\n" +
-			"The check is violated if a message is stuck: no worker has it, it has not been delivered for more than twice the visibility timeout, and the queue is idle or delivering newer messages. " +
+			"The check is violated if a message is stuck: no worker has it, it has not been delivered for more than twice the visibility timeout plus 2s, and the queue is idle or delivering newer messages. " +
 			"Otherwise the result is undecided: the queue is overloaded, or the run needs more time after the last request (`measure.drain`). " +
-			"A run is not checked if a fault never ends, or if the queue has no consumer. `nines hunt` applies this check to every queue.",
+			"A run is not checked if a fault never ends, after a fatal data loss (see `recovers`), or if the queue has no consumer or is down at the end. `nines hunt` applies this check to every queue.",
 	}
 }
 

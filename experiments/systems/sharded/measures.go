@@ -92,7 +92,7 @@ func ofCommits() []*experiments.Measure {
 			Clause: "a transaction of SYSTEM was in doubt without its coordinator for VALUE of the time WHEN", Label: "time in which SYSTEM has a blocked transaction WHEN",
 			Title: "time with a blocked transaction", Example: "blocked(db, during crash)",
 			Doc: "The share of the time during which two-phase commit is blocked: at least one prepared transaction is waiting " +
-				"for a coordinator that is down or paused. The keys of a blocked transaction can be neither read nor written."},
+				"for a coordinator that is down, paused or without a leader. The keys of a blocked transaction can be neither read nor written."},
 		{Name: "doubtful", Args: plain, Unit: experiments.PerOperation, Counts: "transactions", Whole: true, Evaluate: doubtful,
 			Clause: "on average VALUE transactions of SYSTEM were in doubt WHEN", Label: "transactions of SYSTEM in doubt WHEN",
 			Title: "transactions in doubt", Example: "doubtful(db, during crash)",
