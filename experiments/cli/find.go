@@ -70,7 +70,7 @@ explain most.`,
 	assumeRatesFlag(command, &o.AssumeRates)
 	flags.BoolVar(&o.WithoutRisks, "without-risks", false, "with --most: exclude faults that occur less than once per run on average")
 	flags.Var(textFlag(&o.Cost, "FORMULA", "", "a formula"), "cost", "what a design costs, from dotted paths and measures (default: the number of machines)")
-	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "simulation limit, as approximate time on two fast cores (default: 8s per design, at least 48s)")
+	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "simulation limit, as approximate time on two fast cores (default: 8s per design, at least 48s; with --most, 48s per variant)")
 	flags.Var(zoneFlag(&o.Zone), "zone", "tolerance for designs too close to a goal to decide, as a share of its error budget or limit")
 	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&o.Rescue), "rescue", rescueHelp)

@@ -44,7 +44,7 @@ page size figures for a journal, so that their text is as large as the surroundi
 text. --width slide sizes them for a slide, and shows the scenario's labels instead
 of the names of variants, workloads and faults. --title, --x-label, --y-label, --name
 and --caption replace labels, as the keys of a figure in the scenario do. For the
-figure of year, find or spof, only the caption can be replaced.`,
+figure of year, review, find, spof or hunt, only the caption can be replaced.`,
 		Example: `  nines plot results/latest --format pdf,png
   nines plot out --format pdf --width column -o paper/figures
   nines plot out --format png --width slide --caption none -o slides`,

@@ -60,7 +60,7 @@ type running struct {
 func (r *running) flags(command *cobra.Command, each string) {
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(seedFlag(&r.seed), "seed", "random seed; another seed gives other random delays and faults")
+	flags.Var(seedFlag(&r.seed), "seed", "random seed, which overrides study.seed; another seed gives other random delays and faults")
 	r.seeded = &flags.Lookup("seed").Changed
 	flags.Var(countFlag(&r.replications), "replications", "number of runs of each "+each+" (default: as the scenario says)")
 	flags.Var(settingsFlag(&r.settings), "set", "override a scenario value, as in systems.db.replicas=5; may be repeated")
