@@ -18,13 +18,20 @@ const mayFallBehind = 0.5
 
 // withoutBackground removes the resources that cannot limit any goal, because they do only optional
 // background work. A saturated one would otherwise be named as the bottleneck, and would make the search
-// take small steps with long runs. The caveat names the systems of those that may fall behind.
+// take small steps. The caveat names the systems of those that may fall behind.
+//
+// No verdict depends on this: the length of the runs and the test for overload consider all resources.
 func withoutBackground(busy []Resource, s *experiments.Scenario, goals []Goal) (limiting []Resource, overload caveat.List) {
-	maySeeBackground := func(g Goal) bool { return !slices.Contains(foregroundMeasures, g.Expression.Measure.Name) }
+	background := judge.Background(s)
+	maySeeBackground := func(g Goal) bool {
+		if g.Expression.Measure.Name == "utilisation" {
+			return background[g.Expression.Args["system"]]
+		}
+		return !slices.Contains(foregroundMeasures, g.Expression.Measure.Name)
+	}
 	if slices.ContainsFunc(goals, maySeeBackground) {
 		return busy, nil
 	}
-	background := judge.Background(s)
 	var overloaded []string
 	for _, r := range busy {
 		if !background[r.System] {

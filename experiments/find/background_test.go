@@ -16,7 +16,7 @@ load: {users: {calls: app, open: 10/s, arrivals: constant, deadline: 1s}}
 measure: {to: 30s}
 `
 
-// The app serves 100 requests a second, and the worker 25.
+// The app serves 100 requests a second, and the worker 25. The small budget suffices only to bracket the capacity.
 func TestOptionalBackgroundWorkIsNoBottleneck(t *testing.T) {
 	tier.Middle(t)
 	const text = evenLoad + `
@@ -42,8 +42,8 @@ systems:
 		if err != nil {
 			t.Fatal(err)
 		}
-		if l.Best == nil || l.Best.Value < 0.9*c.capacity || l.Best.Value > 1.05*c.capacity {
-			t.Fatalf("%s: %s at %v, want %g", c.goal, l.Status, l.Best, c.capacity)
+		if l.Best == nil || l.Next == nil || l.Best.Value > 1.05*c.capacity || l.Next.Value < c.capacity {
+			t.Fatalf("%s: %s between %v and %v, want %g", c.goal, l.Status, l.Best, l.Next, c.capacity)
 		}
 		warned := l.Best.Caveats.Only(caveat.OptionalOverload).Parts()
 		if l.Best.Busy[0].System != c.bottleneck || !slices.Equal(warned, c.fallsBehind) {

@@ -172,7 +172,7 @@ func (c *Climb) nextValue(best, next *Probe, between []*Probe) float64 {
 	case canRise && !strings.HasPrefix(c.limit.Path, "load."):
 		return stepUp * highest.Value
 	case canRise: // utilisation is roughly proportional to load
-		return highest.Value * max(loadStepMin, min(targetUtilisation/highest.topUtilisation(), loadStepMax))
+		return highest.Value * max(loadStepMin, min(targetUtilisation/firstUtilisation(highest.Busy), loadStepMax))
 	case canFall:
 		return lowest.Value / stepDown
 	}

@@ -75,9 +75,9 @@ func hasQuota(s *experiments.Scenario) bool {
 // saturated, so that scaling system up cannot help. Busy threads prove nothing, because they may be
 // waiting for a call to this very system.
 func (p *Probe) bottleneckElsewhere(system string) bool {
-	const nearlySaturated, lightlyUsed = 0.9, 0.5                                        // utilisations; heuristic
-	hasBottleneck := p.topUtilisation() > nearlySaturated && p.Busy[0].Kind != "threads" // Busy lists resources, the busiest first
-	isBusy := slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > lightlyUsed })
+	const nearlySaturated, lightlyUsed = 0.9, 0.5                                           // utilisations; heuristic
+	hasBottleneck := p.topUtilisation() > nearlySaturated && p.allBusy[0].Kind != "threads" // the busiest resource comes first
+	isBusy := slices.ContainsFunc(p.allBusy, func(r Resource) bool { return r.System == system && r.Utilisation > lightlyUsed })
 	return hasBottleneck && !isBusy
 }
 
@@ -301,8 +301,8 @@ func longerDrain(s *experiments.Scenario) time.Duration {
 // whyOverloaded returns the sentence that explains why p is Overloaded.
 func (p *Probe) whyOverloaded() string {
 	where := p.backlogIn
-	if len(p.Busy) > 0 {
-		where = cmp.Or(where, p.Busy[0].System)
+	if len(p.allBusy) > 0 {
+		where = cmp.Or(where, p.allBusy[0].System)
 	}
 	return "The backlog grows without bound in " + judge.QuotedSystem(where) + "."
 }

@@ -41,7 +41,8 @@ type Probe struct {
 	backlogGrows bool    // the backlog may be growing
 	backlogIn    string  // the system that holds that backlog; empty if it is requests awaiting a response
 
-	optionalOverload caveat.List // about busy systems that Busy leaves out
+	allBusy          []Resource  // Busy, and the systems that do only optional background work
+	optionalOverload caveat.List // about these systems
 
 	// The settings of the next runs.
 	wantedLength    time.Duration // their minimum length
@@ -69,11 +70,13 @@ func (p *Probe) hasUnfinishedWork() bool {
 }
 
 // topUtilisation returns the highest utilisation of any resource.
-func (p *Probe) topUtilisation() float64 {
-	if len(p.Busy) == 0 {
+func (p *Probe) topUtilisation() float64 { return firstUtilisation(p.allBusy) }
+
+func firstUtilisation(busy []Resource) float64 {
+	if len(busy) == 0 {
 		return 0
 	}
-	return p.Busy[0].Utilisation
+	return busy[0].Utilisation
 }
 
 // lengthForRequests returns the run length that gives the number of requests, at the rate observed so far.
@@ -206,8 +209,8 @@ func (c *Climb) look(p *Probe) error {
 	if c.options.Progress != nil {
 		c.options.Progress(c.done, c.options.Work)
 	}
-	p.Runs, p.Length = int64(len(p.samples)), s.Window.Length()
-	p.Busy, p.optionalOverload = withoutBackground(busiestOf(p.samples), s, c.limit.Goals)
+	p.Runs, p.Length, p.allBusy = int64(len(p.samples)), s.Window.Length(), busiestOf(p.samples)
+	p.Busy, p.optionalOverload = withoutBackground(p.allBusy, s, c.limit.Goals)
 	if err := c.judge(p); err != nil || !p.samplesOutdated {
 		return err
 	}

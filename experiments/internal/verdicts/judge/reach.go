@@ -58,13 +58,20 @@ func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(
 func Needed(s *experiments.Scenario) map[string]bool { return reach{skip: isDispensable}.search(s) }
 
 // Background returns the systems that are reached only through optional calls for which no caller waits.
-// A request is neither slower nor less complete if they are overloaded.
+// It leaves out those whose overload would hold up other requests: one that any endpoint of a foreground
+// system calls, which then runs out of threads, and one that runs on a foreground system's own machines.
 func Background(s *experiments.Scenario) map[string]bool {
 	isBackground := func(_ *experiments.Scenario, c Call) bool { return c.Optional && c.Detached }
+	foreground := reach{skip: isBackground, allEndpoints: true}.search(s)
 	systems := reachedIn(s)
-	for foreground := range (reach{skip: isBackground}).search(s) {
-		delete(systems, foreground)
-	}
+	maps.DeleteFunc(systems, func(name string, _ bool) bool {
+		p := s.System(name)
+		if p == nil || foreground[name] {
+			return true
+		}
+		host, _, _ := strings.Cut(p.On, ".")
+		return host != "" && foreground[host] && !s.OnPool(p)
+	})
 	return systems
 }
 
@@ -105,7 +112,8 @@ type reach struct {
 	seen     map[entrance]bool
 	systems  map[string]bool // that are reached
 
-	skip func(*experiments.Scenario, Call) bool // the calls not to follow; nil for none
+	skip         func(*experiments.Scenario, Call) bool // the calls not to follow; nil for none
+	allEndpoints bool                                   // of a system count as reached if one is
 }
 
 // entrance is a node of the search: a system and one of its endpoints. Endpoints are separate
@@ -142,6 +150,9 @@ func (r *reach) visit(e entrance) {
 		return
 	}
 	r.seen[e], r.systems[e.system] = true, true
+	if r.allEndpoints {
+		r.visitWhole([]string{e.system})
+	}
 	switch o := p.Options.(type) {
 	case Calling:
 		for _, verb := range r.scenario.Verbs(e.system) {
