@@ -223,10 +223,14 @@ func (r *running) again(complete error) error {
 	r.say("%v: nothing was run", complete)
 	r.warn(stored)
 	result := r.strictly(stored.Result())
-	if err := r.answer(result, r.into); err != nil || r.merged == nil {
+	if err := r.answer(result, r.into); err != nil {
 		return err
 	}
-	return r.judge(result, r.into) // a scheduler may start a merge twice, and keeps its last exit code
+	err = r.judge(result, r.into)
+	if r.merged == nil { // only a merge repeats its verdict, because a scheduler may start it twice
+		r.code = Met
+	}
+	return err
 }
 
 // host collects what a manifest says about here and now. What the system does

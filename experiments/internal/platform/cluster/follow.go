@@ -147,7 +147,7 @@ func (f *follower) retry(ctx context.Context, call func(context.Context) error, 
 			return err
 		}
 		if waited == 0 {
-			f.Say("retrying the status query: %v", err)
+			f.Say("retrying: %v", err)
 		}
 		if err := f.Sleep(ctx, pauseMax); err != nil {
 			return err
