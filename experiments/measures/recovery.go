@@ -13,10 +13,10 @@ import (
 // Strike is one time that a fault struck, and when the next one does.
 type Strike struct{ From, Next sim.Time }
 
-// Strikes returns when a fault struck, in order.
+// Strikes returns when a fault struck, in order. An occurrence that found no target does not count.
 func Strikes(o *experiments.Observation, fault string) (all []Strike) {
 	for _, p := range o.Episodes {
-		if p.Fault != fault {
+		if p.Fault != fault || p.Missed {
 			continue
 		}
 		if len(all) > 0 {

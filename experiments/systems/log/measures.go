@@ -245,7 +245,7 @@ func catchUp(o *observation, args arguments) quantity {
 	fates := a.fates(args)
 	appended := slices.SortedFunc(slices.Values(a.Entries), func(a, b *entry) int { return cmp.Compare(a.Appended, b.Appended) })
 	for _, p := range o.Episodes {
-		if p.Fault != args["fault"] || p.To >= o.End {
+		if p.Fault != args["fault"] || p.Missed || p.To >= o.End {
 			continue
 		}
 		empty := p.To

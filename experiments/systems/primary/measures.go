@@ -77,6 +77,9 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 		if i >= 0 && gaps[i].To > 0 {
 			first, last = min(first, gaps[i].From), max(last, gaps[i].To)
 		}
+		if len(gone) > 0 {
+			since = max(since, lostEarlierUntil(o, args, at.From))
+		}
 		for _, op := range gone {
 			if op.Return >= since && i < 0 { // before a restore, these were lost by another fault
 				first = min(first, op.Return)
