@@ -76,7 +76,7 @@
 //	a file of manifests or of Compose             16 MiB
 //	services, stores and topics                   500
 //	endpoints of a service                        20, and rarer ones joined by what they call
-//	calls to stores that one request can lead to  4,095
+//	call paths from one system to stores          4,095
 //	ancestors of a span                           10,000
 //
 // A malformed line in a JSON Lines file is reported and skipped. Any other malformed JSON is an error.

@@ -176,7 +176,7 @@ func paramRows(path string, params []param.Param) (rows []table.Row) {
 	for _, param := range params {
 		name := path + param.Name
 		rows = append(rows, table.Row{name, param.Default, keyMeaning(param, params)})
-		if param.Value.Named {
+		if param.Value.Named { // a map whose keys the user chooses
 			name += ".NAME"
 		}
 		rows = append(rows, paramRows(name+".", param.Value.Inner)...)

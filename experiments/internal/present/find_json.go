@@ -183,8 +183,19 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 // Document returns the JSON form of the search, for --json and for the results folder.
 func (s *Search) Document() Searched {
 	r := s.Result
-	out := Searched{Stamp: s.Stamp, Scenario: s.Scenario, Seed: report.Seed(s.Seed), Zone: s.Zone, Formula: s.Cost, Narrow: r.Narrow, Interrupted: s.Interrupted, Work: r.Work, Skipped: r.Skipped}
-	out.Assumed, out.RankedCaveats = s.Assumed, s.RankedCaveats
+	out := Searched{
+		Stamp:         s.Stamp, // the versions of nines and of the format
+		Scenario:      s.Scenario,
+		Seed:          report.Seed(s.Seed),
+		Zone:          s.Zone,
+		Formula:       s.Cost,
+		Narrow:        r.Narrow,
+		Interrupted:   s.Interrupted,
+		Work:          r.Work, // simulated events
+		Skipped:       r.Skipped,
+		Assumed:       s.Assumed,
+		RankedCaveats: s.RankedCaveats,
+	}
 	for _, setting := range r.Candidates[0].Settings {
 		out.Paths = append(out.Paths, setting.Path)
 	}

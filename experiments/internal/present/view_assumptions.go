@@ -159,7 +159,7 @@ func (v yearView) ratesNote() string {
 	case !v.knowsBreakEvenRates():
 		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
 	case len(y.Flips) > 0:
-		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. It is a range where failures that were not simulated could lower it. An empty cell means that no such rate was found.")
+		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. It is a range where failures that were not simulated could lower it. An empty cell means that the simulated failure modes give no such rate; the others may.")
 	case y.BadMinutes.Value > y.Budget:
 		flips = v.say("No single failure rate changes the verdict: whichever fault is removed, the downtime still exceeds the error budget.")
 	default:

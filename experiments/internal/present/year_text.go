@@ -44,7 +44,7 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.Line("")
 	if len(all) > 1 {
 		rows := []table.Row{{"", "availability", columnTitle(unit), "goal"}}
-		if unit != downtimeUnit {
+		if countsAsyncWork := unit != downtimeUnit; countsAsyncWork {
 			rows[0][1] = "fulfilled"
 		}
 		for _, one := range all {

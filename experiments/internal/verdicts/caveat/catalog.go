@@ -42,7 +42,7 @@ var major = []entry{
 		remedy: "Add capacity, or shed load with a short queue, cancellation (cancel) or a retry budget.",
 	},
 	{code: GuessedCapacity, text: "This is only a guess, because the capacity is guessed: {few}."},
-	{code: OptionalOverload, direction: Optimistic, text: "At that load, {names} may fall behind, but optional background work does not count."},
+	{code: OptionalOverload, direction: Optimistic, text: "At that load, {names} may fall behind with optional background work, which no goal measures."},
 	{
 		code: Unfinished, direction: Optimistic,
 		text:   "But the runs lasted only {1}, and at the end of one {2}.",
@@ -138,7 +138,7 @@ var minor = []entry{
 	{code: GuessedEncoding, warning: "{1}"},
 	{
 		code: FaultWithoutRate, direction: Optimistic,
-		text: "Fault {names} is ignored, because it has no failure rate (set life or every).",
+		text: "Fault {names} is not in the yearly estimate: it has no failure rate (set life or every).",
 	},
 	{code: FaultThatEnds, direction: Optimistic, text: "Fault {names} is ignored, because it stops recurring (it sets until)."},
 	{
