@@ -32,14 +32,16 @@ func (a *answer) withGlossary(output string) string {
 	free := screen - strings.Count(output, "\n")
 	scrolls := free+promptLines < 0
 	above, below := output[:a.glossary.offset], output[a.glossary.offset:]
-	if lastGap := strings.LastIndex("\n"+below, "\n\n"); free == 0 && lastGap >= 0 && len(definitions) > 0 {
-		below, free = below[:lastGap]+below[lastGap+1:], 1 // a full screen gives up a blank line
-	}
+	gaps := strings.Count("\n"+below, "\n\n") // blank lines, which a full screen gives up from the last one
 	var kept []string
 	for _, definition := range definitions {
-		if more := words.Once(kept, definition); scrolls || len(a.packed(more)) <= free {
+		if more := words.Once(kept, definition); scrolls || len(a.packed(more)) <= free+gaps {
 			kept = more
 		}
+	}
+	for ; !scrolls && kept != nil && free < len(a.packed(kept)); free++ {
+		lastGap := strings.LastIndex("\n"+below, "\n\n")
+		below = below[:lastGap] + below[lastGap+1:]
 	}
 	var block strings.Builder
 	for _, line := range a.packed(kept) {

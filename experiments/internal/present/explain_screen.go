@@ -41,6 +41,9 @@ func (p *Page) runnable(name, scenario string) {
 		p.Paragraphs("Save this as " + file + ", then run `" + p.program.Command("run", file) + "`:")
 	}
 	p.indented(scenario)
+	if p.markdownLevel == 0 && strings.Contains(scenario, "open:") && strings.Contains(scenario, "yield(") {
+		p.indented("# open: an open-loop request rate; yield: requests that succeed in time")
+	}
 }
 
 // mainKeys prints a table whose first column has the given heading.
