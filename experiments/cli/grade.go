@@ -47,8 +47,8 @@ func (a *app) gradeCommand() *cobra.Command {
 		Short: "Grade students' solutions to a challenge",
 		Long: `Grade the scenarios that students submit. CHALLENGE is the name or path of a
 scenario that defines a challenge. If a FILE is a folder or a zip archive, every
-file in it is graded, whatever its name, except for system files, hidden folders
-and the teacher's data files. An archive may unpack to at most 4 GiB,
+scenario in it is graded, whatever its name. System files, hidden folders and
+the teacher's data files are skipped. An archive may unpack to at most 4 GiB,
 and a nested archive to at most 64 MiB.
 
 Only the values that the challenge lets students change are taken from a file.

@@ -53,11 +53,11 @@ func (a *app) yearCommand() *cobra.Command {
 		Use:   "year SCENARIO",
 		Short: "Estimate yearly availability, and the downtime from each fault",
 		Long: `Estimate availability over a year, and the downtime that each failure mode causes.
-Only faults with a failure rate count: those with the keys life (MTTF) and repair (MTTR),
-or every (period) and for (duration). Use the real rates and the real load.
+Only faults with a failure rate count: those with the key life (MTTF) or every (period).
+The key repair (MTTR) or for gives their duration. Use the real rates and the real load.
 If you do not know the rates, add --assume-rates.
 Write an uncertain value as a range, such as repair: 1h..4h, to learn whether it matters.
-The axes of a study are ignored: nines sweep --year estimates each configuration.
+The values to sweep (study.axes) are ignored: nines sweep --year estimates each configuration.
 The results folder has an HTML report; nines review adds remedies and the capacity.
 
 The exit code is 0 if the goal and the scenario's expectations on data loss are met,

@@ -55,7 +55,7 @@ func Parts() []Part {
 			"load: {users: {calls: store, open: 60/s, surge: {at: 10s, for: 5s, times: 5}}}", surgeTable(new(workloads.Surge))},
 		{"closed", "a workload", "A closed-loop workload. Each client waits for its response, pauses for a think time, and sends the next request. The clients therefore send fewer requests during an outage, and availability (`yield`) looks better than it is. This is known as coordinated omission; results call such a value demand-biased.",
 			"load: {users: {calls: store, closed: {clients: 10, think: exponential(100ms)}}}", closedTable(new(workloads.Closed))},
-		{"script", "a workload", "A list of operations, which are sent one after another. Each one is sent at its time, or when the one before has ended if that is later.",
+		{"script", "a workload", "A list of operations, which are sent one after another. Each one is sent at its time, or when the one before has ended if that is later. Steps with `user` do not wait for each other.",
 			"load: {proof: {calls: store, script: [{at: 1s, site: A, write: 7}, {at: 2s, site: A, read: 7, repeat: 3}]}}", d.stepTable(new(workloads.Step), ask.Read, ask.Write, ask.Transfer, ask.Transact)},
 		{"schedule", "a workload", "Transactions with interleaved steps, in textbook notation, for a store of kind `sharded`. r1(x) reads x in transaction 1, l1(x) reads and locks it, w1(x=11) writes it, c1 commits and a1 aborts. " +
 			"w1(x=x+1) increments the value that is in the store, whereas w1(x=read+1) writes the value that the transaction read earlier, plus 1. The letters x, y, z, a, b and so on are the keys 0, 1, 2, 3, 4. " +

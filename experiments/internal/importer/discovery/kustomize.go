@@ -119,8 +119,8 @@ func (o *overlay) add(dir, name string) {
 	}
 }
 
-// piece returns the kustomization as a leaf: its unmodified resources, and the kubectl command if it modifies
-// them.
+// piece returns the kustomization as a piece that is not joined from others: its unmodified resources, and the
+// kubectl command if it modifies them.
 func (o *overlay) piece() piece {
 	dir := o.top.dir()
 	d := Plain(o.resources...)
@@ -135,7 +135,7 @@ func (o *overlay) piece() piece {
 	p := leaf(o.top.Path, d)
 	for f := range o.seen {
 		if _, isBelow := relativeTo(dir, f.Path); !isBelow {
-			p.mustListParts = true // importing dir alone would miss this file
+			p.mustListParts = true // a suggested import command that named only dir would miss this file
 		}
 	}
 	return p

@@ -70,7 +70,7 @@ labels:
     majority: Majority quorum
     primary: Read the primary
     backups: Read a nearby standby
-    readers: Read-only at B and C
+    readers: Users at B, C only read
     nearest: Write at any replica
     moving: Users change replicas
   load: {a: users at A, b: users at B, c: users at C}
