@@ -23,7 +23,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Example: "rpo(store, crash)",
 			Doc: "The data loss window of a fault, which a recovery point objective (RPO) limits. It is the time from the " +
 				"acknowledgement of the oldest lost write to the fault, or 0s if the fault lost no writes. If the fault occurs several times in a run, " +
-				"the worst occurrence counts. A percentile is taken over the runs. If a restore also discards writes made after the fault, or writes made during a network fault are lost, the window " +
+				"the worst occurrence counts. A percentile is taken over the runs. If a restore also discards writes made after the fault, or a network fault cuts off a primary whose later writes are lost, the window " +
 				"extends to the last of those writes. With several faults, a lost write that cannot be attributed to one of them may count for each. There is no value if data is still missing at the end of the run: see `restored`."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
@@ -80,16 +80,17 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 		if len(gone) > 0 {
 			since = max(since, lostEarlierUntil(o, args, at.From))
 		}
-		until := losingUntil(o, args["fault"], at.From)
 		for _, op := range gone {
-			if op.Return <= until {
-				last = max(last, op.Return)
-			}
 			if op.Return >= since && i < 0 { // before a restore, these were lost by another fault
 				first = min(first, op.Return)
 			}
 		}
-		points, since = append(points, last.Sub(first)), at.From
+		point, branches := last.Sub(first), cutOffBranches(o, args, gone, since, at.From)
+		since = at.From
+		for _, b := range branches {
+			point, since = max(point, b.To.Sub(b.From)), max(since, b.To+1)
+		}
+		points = append(points, point)
 	}
 	return points
 }
