@@ -33,7 +33,7 @@ func Parts() []Part {
 	return []Part{
 		{"scenario", "a file of its own", "A scenario is one YAML file. It describes the sites, the systems that run there, the workloads that call them, the faults, what is measured, and the expected results.",
 			"title: Three machines", new(parts).Params()},
-		{"conclusion", "the scenario", "A summary of the result, in a sentence or two, which is printed first. A measure in braces is replaced by its value. If there are variants, write the name of a variant before the measure, as in {abd: " +
+		{"conclusion", "the scenario", "A summary of the result, in a sentence or two, which `nines run` prints first. A measure in braces is replaced by its value. If there are variants, write the name of a variant before the measure, as in {abd: " +
 			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure (the main one, set by `study.primary`) is printed.",
 			`conclusion: "{yield(users)} of the requests succeeded in time."`, nil},
 		{"links", "the scenario", "The network between machines. A link that is written as just a distribution has that one-way latency. The key `A/B` is the link between the sites or regions A and B, in both directions. It may have several paths, in order of " +

@@ -63,8 +63,8 @@ func occurrenceMeasures() []*experiments.Measure {
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
 			Title:   "PERCENTILE duration of AN-EVENT",
 			Example: "duration(repair, p50)",
-			Doc: "The duration of an event, as a mean or a percentile. A percentile is computed for each run, and then averaged. Only events that ended by themselves during the run count. " +
-				"Unfinished events can make the value too low. If they affect it, an upper limit such as `< 10s` cannot be met in two cases: they have already lasted longer than all finished events, or most events longer than the reported value are unfinished. In those cases, or if a run has few events, use the measure `recovery`." + ofEvents},
+			Doc: "The duration of an event, as a mean or a percentile. A percentile is computed for each run, and then averaged. Only events that reached their normal end during the run count. " +
+				"Unfinished events can make the value too low. If they affect it, an upper limit such as `< 10s` cannot be met in two cases: they have already lasted longer than all finished events or can never finish, or most events longer than the reported value are unfinished. In those cases, or if a run has few events, use the measure `recovery`." + ofEvents},
 		{Name: "mtbf", Args: eventOrOutage, Unit: experiments.Between, Whole: true, Check: checkEventOrOutage, Evaluate: timeBetween, Gather: gatherHappenings,
 			Clause:  "the mean time from one EVENT to the next WHEN was VALUE",
 			Label:   "time from one EVENT to the next WHEN",

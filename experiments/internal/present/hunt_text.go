@@ -52,6 +52,9 @@ func (p *Page) Found(w *Witness, path string) {
 	if strings.Contains(w.Text, " write: ") {
 		p.Line("In a script, the number after write or read is the key.")
 	}
+	if strings.Contains(w.Text, "bridge: [") {
+		p.Line("In a bridge, the first group reaches the others, which cannot reach each other.")
+	}
 	if r.Promised { // the scenario states no invariant, so the hunt chose this one
 		p.Paragraphs("nines checks this invariant by default. To check others instead, list them under `expect`: consistency checks such as linearizable(db), or counts that must be 0.")
 	}

@@ -19,7 +19,7 @@ func drains() *experiments.Measure {
 		Name: "drains", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: drained,
 		Example: "drains(jobs)",
 		Doc: "Whether a queue clears its backlog after the last fault. " +
-			"Take the time from the end of that fault to the end of the run: the check holds if the queue is empty at any moment in the second half of it. " +
+			"Take the time from the end of that fault to the end of the run: the check holds if the queue is empty at some moment in the second half of it. " +
 			"Dead letters do not count.\n\n" +
 			"The check is violated if a message is stuck: no worker has it, it has not been delivered for more than twice the visibility timeout plus 2s, and the queue is idle or delivering newer messages. " +
 			"Otherwise the result is undecided: the queue is overloaded, or the run needs more time after the last request (`measure.drain`). " +

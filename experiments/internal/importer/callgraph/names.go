@@ -6,7 +6,7 @@ import (
 	"unicode"
 )
 
-// wordsOf splits a name at punctuation and where the case changes, and returns its words in lower case.
+// wordsOf splits a name at punctuation and where lower case changes to upper, and returns its words in lower case.
 func wordsOf(name string) []string {
 	var spaced strings.Builder
 	last := ' '

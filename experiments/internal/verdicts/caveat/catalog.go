@@ -45,7 +45,7 @@ var major = []entry{
 	{code: OptionalOverload, direction: Optimistic, text: "At that load, {names} may fall behind with optional background work, which no goal measures."},
 	{
 		code: Unfinished, direction: Optimistic,
-		text:   "But the runs lasted only {1}, and at the end of one {2}.",
+		text:   "But the runs lasted only {1}, and at the end of the first, {2}.",
 		remedy: "A longer {parts} shows what happens next.",
 	},
 	{

@@ -47,7 +47,7 @@ labels:
   variants:
     few: Always 3 pods
     many: Always 15 pods
-    autoscaled: Autoscaling at 70%
-    headroom: Autoscaling at 35%
+    autoscaled: Autoscaling at 70% CPU
+    headroom: Autoscaling at 35% CPU
   load: {users: users}
   faults: {surge: surge}
