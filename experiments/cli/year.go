@@ -54,7 +54,7 @@ func (a *app) yearCommand() *cobra.Command {
 		Short: "Estimate yearly availability, and the downtime from each fault",
 		Long: `Estimate availability over a year, and the downtime that each failure mode causes.
 Only faults with a failure rate count: those with the key life (MTTF) or every (period).
-The key repair (MTTR) or for gives their duration. Use the real rates and the real load.
+Their duration is the value of "repair" (MTTR) or "for". Use the real rates and the real load.
 If you do not know the rates, add --assume-rates.
 Write an uncertain value as a range, such as repair: 1h..4h, to learn whether it matters.
 The values to sweep (study.axes) are ignored: nines sweep --year estimates each configuration.

@@ -28,7 +28,10 @@ func (p *Page) introduce(c Catalog, s *experiments.System) {
 	}
 	p.screen(
 		func(p *Page) { p.Paragraphs(openingSentence(s) + ".") },
-		func(p *Page) { p.runnable(s.Kind, in.Example) },
+		func(p *Page) {
+			p.runnable(s.Kind, in.Example)
+			p.glossExample(in.Example)
+		},
 		func(p *Page) { p.mainKeys("main key", in.Main) },
 		func(p *Page) {
 			p.productsOf(c, s)

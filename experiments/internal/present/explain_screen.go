@@ -41,6 +41,11 @@ func (p *Page) runnable(name, scenario string) {
 		p.Paragraphs("Save this as " + file + ", then run `" + p.program.Command("run", file) + "`:")
 	}
 	p.indented(scenario)
+}
+
+// glossExample defines the two words of an example that a newcomer cannot guess. The screen of a product
+// has no line to spare for it.
+func (p *Page) glossExample(scenario string) {
 	if p.markdownLevel == 0 && strings.Contains(scenario, "open:") && strings.Contains(scenario, "yield(") {
 		p.indented("# open: an open-loop request rate; yield: requests that succeed in time")
 	}
