@@ -94,6 +94,7 @@ var correctedRuns = []string{"etcd", "primary", "raft"}
 
 // Runs since e627590 keep their digests, unless their results were corrected.
 func TestFrozenRunsAreRepeatedOrNamed(t *testing.T) {
+	tier.Middle(t)
 	eachFrozenRun(t, func(t *testing.T, release, dir string) {
 		name, registry := filepath.Base(dir), systems.Builtin()
 		if release == "aaf01aa3" || release != "6678434" && !slices.Contains(correctedRuns, name) {

@@ -120,7 +120,8 @@ func TestDoubleCharge(t *testing.T) {
 
 // With safe settings no world breaks a rule, and clients are served after healing.
 func TestSafe(t *testing.T) {
-	worlds := tier.Size[int64](t, 2, 30)
+	tier.Middle(t)
+	worlds := int64(30)
 	if scenariotest.Long() {
 		worlds = 10_000
 		if focus.Limited() {
