@@ -79,7 +79,7 @@ func (s *store) notePreference(successor nodes.ID) {
 	}
 }
 
-// Caveats says why the lead did not move in a run, or why clients did not follow it.
+// Caveats says why the lead did not move in a run, why clients did not follow it, or why an RPO may be too long.
 func (o *options) Caveats(run *experiments.Observation, system string) (all caveat.List) {
 	if run.Fact(system, promotionRefused) > 0 {
 		all = append(all, caveat.About(caveat.NotPromoted, system, strconv.FormatInt(o.lagWrites(), 10)))
@@ -90,5 +90,5 @@ func (o *options) Caveats(run *experiments.Observation, system string) (all cave
 	if pool := run.StalePool(); pool.To == system && pool.Writes {
 		all = append(all, caveat.About(caveat.StalePool, pool.From, system))
 	}
-	return all
+	return append(all, unclearCauses(run, system)...)
 }

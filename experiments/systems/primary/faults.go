@@ -10,10 +10,12 @@ import (
 	"nines/nodes"
 )
 
+const deleteName = "delete"
+
 // Faults returns those that only a store with a primary has.
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
-		Name: "delete", Instant: true, Target: "a system of kind primary", Example: "{delete: store, share: 30%, at: 10s}",
+		Name: deleteName, Instant: true, Target: "a system of kind primary", Example: "{delete: store, share: 30%, at: 10s}",
 		New: func() param.Grouped { return new(deletion) },
 		Doc: "Data is deleted by mistake. The primary executes the deletion, and replicates it to all standbys. Only a backup " +
 			"(`archive`) or a delayed replica (`delayed`) can bring the data back. The fault does nothing if there is no primary at that time.",

@@ -1,133 +1,142 @@
 package primary
 
 import (
-	"slices"
+	"time"
 
 	"nines/experiments"
-	"nines/nodes"
-	"nines/nodes/ask"
-	protocol "nines/nodes/replication/primary"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/measures"
 	"nines/sim"
 	"nines/workloads/history"
 	"nines/workloads/measure"
 )
 
-// This file decides which lost writes count towards the RPO of a fault. In doubt a write counts, even if
-// that puts it into the windows of two faults.
+// This file computes the data loss window (RPO) of a fault. A write is lost either because a new primary
+// lacks it (terms.go), or because a restore leaves it out (restore_measures.go).
 
-// lostEarlierUntil returns a time such that the lost writes that were acknowledged before it were gone
-// already when a fault struck. That is when the store last settled on one primary, if a write has
-// entered the surviving log since: a log has no gaps, so this primary never had them. Without such
-// proof the result is sim.Start.
-func lostEarlierUntil(o *experiments.Observation, args experiments.Arguments, strike sim.Time) sim.Time {
-	system := args["system"]
-	isEarlier := func(p *experiments.Episode) bool { return p.Fault != args["fault"] && !p.Missed && p.From < strike }
-	mayHaveGaps := len(accountOf(o, system).repairs) > 0 // after a restore
-	if mayHaveGaps || !slices.ContainsFunc(o.Episodes, isEarlier) {
-		return sim.Start
-	}
-	// After a split brain there are two logs until one is rolled back, and the fault may decide which survives.
-	split, rollback := lastOccurrence(o, system, splitBrain, strike), lastOccurrence(o, system, protocol.Diverged, strike)
-	if rollback.From < split.To {
-		return sim.Start
-	}
-	lastSurvivor := sim.Start
-	for _, write := range survivingWrites(o, system) {
-		if write.To <= strike {
-			lastSurvivor = max(lastSurvivor, write.From)
-		}
-	}
-	promotion := lastOccurrence(o, system, protocol.Promotion, lastSurvivor)
-	if split.To > promotion.From { // the primary that has won has had the only log ever since
-		return lastSurvivor
-	}
-	return promotion.From
+// lostBranch is the acknowledged writes that one change of the primary has dropped for good.
+type lostBranch struct {
+	*term
+	oldest   *history.Op
+	lastAck  sim.Time
+	fork     sim.Time               // the replication still worked then
+	suspects []*experiments.Episode // that may have caused the loss
+	isGuess  bool                   // none of them was in effect
 }
 
-// lastOccurrence returns the occurrence of a system's event that began last, up to a time. If there is
-// none, its times are sim.Start.
-func lastOccurrence(o *experiments.Observation, system string, event *nodes.Event, until sim.Time) (last experiments.Occurrence) {
-	for _, c := range o.Occurrences {
-		if c.System == system && c.Event == event.Name && c.From <= until && c.From >= last.From {
-			last = c
-		}
+// forkedOff returns since when there has been a primary without the branch.
+func (b *lostBranch) forkedOff() sim.Time {
+	if b.fork < b.firstReplaced {
+		return b.firstReplaced
 	}
-	return last
+	return b.replaced
 }
 
-// cutOffBranches returns the lost branches of the log that began by the end of a network fault, each from
-// its first acknowledgement to its last. A primary that is cut off may go on accepting writes until it
-// hears of its successor, even after the fault. Writes acknowledged before since do not count.
-func cutOffBranches(o *experiments.Observation, args experiments.Arguments, lost history.History, since, strike sim.Time) (branches []measure.Window) {
-	episode := slices.IndexFunc(o.Episodes, func(p *experiments.Episode) bool {
-		isNetworkFault := p.As != nil && (p.As.Kind.Groups || p.As.Kind.Path)
-		return p.Fault == args["fault"] && p.From == strike && isNetworkFault
+// window returns the data loss window for an episode. It ends when the fault strikes, or with the last
+// lost write if the primary went on accepting writes.
+func (b *lostBranch) window(p *experiments.Episode) time.Duration {
+	if onlyProlongs := p.From > b.forkedOff() && p.Group(b.machine) == 0; onlyProlongs {
+		return b.runningTime(p.From, min(p.To, b.lastAck))
+	}
+	stopped := b.replaced
+	if since, isIdle := b.idleSince(b.replaced); isIdle {
+		stopped = since
+	}
+	end := max(b.oldest.Return, min(p.From, stopped))
+	if length := end.Sub(b.oldest.Return) + b.runningTime(end, b.lastAck); length > 0 {
+		return length
+	}
+	return b.oldest.Return.Sub(b.oldest.Invoke) // a window of 0s would claim that nothing was lost
+}
+
+// losses is what a store has lost in a run.
+type losses struct {
+	branches []lostBranch
+	gaps     []measure.Window // for each restore, the first and last acknowledgement that it left out
+}
+
+func lossesOf(o *experiments.Observation, system string) losses {
+	return experiments.Once(o, "lost branches of "+system, func(whole *experiments.Observation) (l losses) {
+		left, lost := accountOf(whole, system), judge.LossOf(whole, system).Writes
+		l.branches, l.gaps = left.lostBranches(lost), left.restoreGaps(lost)
+		dateForks(l.branches, whole, system)
+		for i := range l.branches {
+			l.branches[i].findSuspects(whole.Episodes, left.dependsOn)
+		}
+		return l
 	})
-	if episode < 0 {
-		return nil
-	}
-	changes := primaryChanges(o, args["system"])
-	var terms []term // of the branches
-	for _, op := range lost {
-		if op.Return < since {
-			continue
-		}
-		t := termOf(&op, changes)
-		if i := slices.Index(terms, t); i >= 0 {
-			branches[i] = measure.Window{From: min(branches[i].From, op.Return), To: max(branches[i].To, op.Return)}
-		} else {
-			terms, branches = append(terms, t), append(branches, measure.Window{From: op.Return, To: op.Return})
-		}
-	}
-	return slices.DeleteFunc(branches, func(b measure.Window) bool { return b.From > o.Episodes[episode].To })
 }
 
-// primaryChanges returns the promotions of a system, and the rollback with which each deposed primary
-// gave up its branch of the log.
-func primaryChanges(o *experiments.Observation, system string) (changes []experiments.Occurrence) {
-	hasBranch := make(map[nodes.ID]bool)
-	for _, c := range o.Occurrences {
-		promoted, givesUp := c.Event == protocol.Promotion.Name, c.Event == protocol.Diverged.Name && hasBranch[c.Machine]
-		if c.System == system && (promoted || givesUp) {
-			changes, hasBranch[c.Machine] = append(changes, c), promoted
-		}
+// lostBranches groups lost writes by the terms that dropped them.
+func (a *account) lostBranches(lost history.History) (branches []lostBranch) {
+	byID := make(map[uint64][]*history.Op) // one request of a user can cause several writes
+	for i := range lost {
+		id := uint64(lost[i].ID)
+		byID[id] = append(byID[id], &lost[i])
 	}
-	return changes
-}
-
-// term identifies one period of a machine as the primary.
-type term struct {
-	machine int64
-	after   sim.Time
-}
-
-// termOf returns the term in which a lost write was accepted. Behind a load balancer, the history does not
-// name the primary. There, the lost writes between two rollbacks count as those of one term.
-func termOf(write *history.Op, changes []experiments.Occurrence) term {
-	const unknown = -1
-	t := term{machine: unknown}
-	for _, c := range changes {
-		switch promoted := c.Event == protocol.Promotion.Name; {
-		case promoted && int64(c.Machine) == write.Node && c.From <= write.Return:
-			t = term{write.Node, c.From}
-		case !promoted && t.machine == unknown && c.From <= write.Invoke:
-			t.after = c.From
-		}
-	}
-	return t
-}
-
-// survivingWrites returns when each write that has certainly survived was invoked and acknowledged.
-func survivingWrites(o *experiments.Observation, system string) []measure.Window {
-	return experiments.Once(o, "surviving writes of "+system, func(whole *experiments.Observation) (writes []measure.Window) {
-		left := accountOf(whole, system)
-		for part := range whole.AskedByKeys(system) {
-			for i := range part {
-				if op := &part[i]; op.Mutates() && op.Outcome == ask.OK && left.Surviving(op).Least > 0 {
-					writes = append(writes, measure.Window{From: op.Invoke, To: op.Return})
+	for i := range a.terms {
+		b := lostBranch{term: &a.terms[i]}
+		for _, id := range b.dropped {
+			for _, write := range byID[id] {
+				if write.Return <= b.replaced && a.restoreWithout(write) >= 0 { // it counts in the gap of that restore
+					continue
 				}
+				if b.oldest == nil || write.Return < b.oldest.Return {
+					b.oldest = write
+				}
+				b.lastAck = max(b.lastAck, write.Return)
 			}
 		}
-		return writes
-	})
+		if b.oldest != nil {
+			branches = append(branches, b)
+		}
+	}
+	return branches
+}
+
+// dateForks sets the fork of each branch to when the last write before it was invoked.
+func dateForks(branches []lostBranch, o *experiments.Observation, system string) {
+	if branches == nil {
+		return
+	}
+	invoked := make(map[uint64]sim.Time)
+	for _, b := range branches {
+		invoked[b.lastShared] = sim.Never
+	}
+	for part := range o.AskedByKeys(system) {
+		for i := range part {
+			if at, isWanted := invoked[uint64(part[i].ID)]; isWanted {
+				invoked[uint64(part[i].ID)] = min(at, part[i].Invoke)
+			}
+		}
+	}
+	for i := range branches {
+		if b := &branches[i]; b.lastShared != 0 && invoked[b.lastShared] != sim.Never {
+			b.fork = invoked[b.lastShared]
+		}
+	}
+}
+
+// recoveryPoints returns one window for each time that the fault struck.
+func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (points []time.Duration) {
+	left := accountOf(o, args["system"])
+	if left.damaged {
+		return nil
+	}
+	l, longest := lossesOf(o, args["system"]), make(map[sim.Time]time.Duration)
+	for _, b := range l.branches {
+		for _, p := range b.suspects {
+			if p.Fault == args["fault"] {
+				longest[p.From] = max(longest[p.From], b.window(p))
+			}
+		}
+	}
+	for _, at := range measures.Strikes(o, args["fault"]) {
+		point := longest[at.From]
+		if i := left.repairOf(at); i >= 0 && l.gaps[i].To > 0 {
+			point = max(point, max(at.From, l.gaps[i].To).Sub(min(at.From, l.gaps[i].From)))
+		}
+		points = append(points, point)
+	}
+	return points
 }

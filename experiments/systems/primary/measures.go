@@ -6,17 +6,17 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/measures"
-	"nines/sim"
 )
+
+const rpoName = "rpo"
 
 // measuresOfFailover are those of what a fail-over costs.
 func measuresOfFailover() []*experiments.Measure {
 	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
 	return []*experiments.Measure{
 		lostWrites(),
-		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, ByKeys: true, Evaluate: recoveryPoint, Values: recoveryPoints,
+		{Name: rpoName, Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, ByKeys: true, Evaluate: recoveryPoint, Values: recoveryPoints,
 			Clause:  "fault FAULT lost VALUE of writes to SYSTEM (PERCENTILE RPO)",
 			Label:   "PERCENTILE data loss window (RPO) of SYSTEM for FAULT",
 			Title:   "PERCENTILE data loss window (RPO)",
@@ -24,7 +24,8 @@ func measuresOfFailover() []*experiments.Measure {
 			Doc: "The data loss window of a fault, which a recovery point objective (RPO) limits. It is the time from the " +
 				"acknowledgement of the oldest lost write to the fault, or 0s if the fault lost no writes. If the fault occurs several times in a run, " +
 				"the worst occurrence counts. A percentile is taken over the runs. If a restore also discards writes made after the fault, or a network fault cuts off a primary whose later writes are lost, the window " +
-				"extends to the last of those writes. With several faults, a lost write that cannot be attributed to one of them may count for each. There is no value if data is still missing at the end of the run: see `restored`."},
+				"extends to the last of those writes. If several faults may have caused a loss, it counts for each of them, and the run says so. " +
+				"A fault that only delays the replication loses nothing by itself: those writes count for the fault that then stops the primary. There is no value if data is still missing at the end of the run: see `restored`."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
 			Clause:  "the failover of SYSTEM took VALUE from fault FAULT to STEP",
@@ -63,37 +64,6 @@ func checkFailover(s *experiments.Scenario, args experiments.Arguments) error {
 }
 
 func accountOf(o *experiments.Observation, system string) account { return o.Account(system).(account) }
-
-// recoveryPoints returns one for each time that the fault struck.
-func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (points []time.Duration) {
-	left, since := accountOf(o, args["system"]), sim.Start
-	if left.damaged {
-		return nil
-	}
-	gone, gaps := left.blame(judge.LossOf(o, args["system"]).Writes)
-	for _, at := range measures.Strikes(o, args["fault"]) {
-		first, last := at.From, at.From
-		i := left.repairOf(at)
-		if i >= 0 && gaps[i].To > 0 {
-			first, last = min(first, gaps[i].From), max(last, gaps[i].To)
-		}
-		if len(gone) > 0 {
-			since = max(since, lostEarlierUntil(o, args, at.From))
-		}
-		for _, op := range gone {
-			if op.Return >= since && i < 0 { // before a restore, these were lost by another fault
-				first = min(first, op.Return)
-			}
-		}
-		point, branches := last.Sub(first), cutOffBranches(o, args, gone, since, at.From)
-		since = at.From
-		for _, b := range branches {
-			point, since = max(point, b.To.Sub(b.From)), max(since, b.To+1)
-		}
-		points = append(points, point)
-	}
-	return points
-}
 
 func recoveryPoint(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q := experiments.Quantity{Unit: experiments.Span, Missing: true}

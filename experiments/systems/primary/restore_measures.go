@@ -94,19 +94,23 @@ func (r *repair) leftOut(op *history.Op) bool {
 	return op.Invoke <= r.to && !holds(r.parts, op) && wasThere
 }
 
-// blame returns for each restore when the first and the last of the writes that it left out
-// were acknowledged, and the lost writes that are no restore's.
-func (a *account) blame(lost history.History) (others history.History, gaps []measure.Window) {
-	gaps = make([]measure.Window, len(a.repairs))
+// restoreWithout returns the index of the restore that left out a lost write, or -1.
+func (a *account) restoreWithout(write *history.Op) int {
+	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.leftOut(write) })
+}
+
+// restoreGaps returns for each restore when the first and the last of the writes that it left out
+// were acknowledged.
+func (a *account) restoreGaps(lost history.History) []measure.Window {
+	gaps := make([]measure.Window, len(a.repairs))
 	for _, op := range lost {
-		switch i := slices.IndexFunc(a.repairs, func(r repair) bool { return r.leftOut(&op) }); {
+		switch i := a.restoreWithout(&op); {
 		case i < 0:
-			others = append(others, op)
 		case gaps[i].To == 0:
 			gaps[i] = measure.Window{From: op.Return, To: op.Return}
 		default:
 			gaps[i] = measure.Window{From: min(gaps[i].From, op.Return), To: max(gaps[i].To, op.Return)}
 		}
 	}
-	return others, gaps
+	return gaps
 }

@@ -43,6 +43,7 @@ type store struct {
 	nextSample sim.Time
 	omitted    omittedWrites
 	audit      shared.Audit
+	terms      termRecorder // empty unless the run keeps histories
 	transfers
 	restores
 }
@@ -134,6 +135,7 @@ func (s *store) look() {
 		s.noteProgress()
 	}
 	s.lookForTwo()
+	s.terms.update(s.World.Engine.Now())
 	if s.exposed {
 		s.lookForDamage()
 	}
@@ -141,6 +143,7 @@ func (s *store) look() {
 
 // watch notes what machines cannot tell: that they crash, stand still or go on.
 func (s *store) watch(i nodes.Incident) {
+	s.terms.watch(i)
 	id, crashed := i.Node.ID(), i.What == nodes.Crashed
 	if o := s.mistakes[id]; o != nil && crashed {
 		s.World.Cut(o)
@@ -176,6 +179,9 @@ func (s *store) noteReign(led bool) {
 // the primary.
 func (s *store) promote(id nodes.ID, epoch protocol.Epoch) {
 	s.progress = s.progress[:0]
+	if s.World.Scenario.KeepsHistories() {
+		s.terms.promote(id, s.member(id), s.World.Engine.Now())
+	}
 	if s.promoted = id; s.operator == nil && s.emptied == 0 && s.latest != (protocol.Epoch{}) && s.member(id).BeganLog() {
 		s.emptied = s.World.Engine.Now()
 	}
@@ -228,6 +234,9 @@ type account struct {
 	known  bool                         // which log survives
 	reigns []measure.Window             // in which there was a running primary
 
+	terms     []term     // only beside histories
+	dependsOn []nodes.ID // its own machines, and those of its coordinator
+
 	arbiters   int64
 	invariants experiments.Quantity
 
@@ -257,6 +266,10 @@ func (s *store) Account() any {
 	}
 	left := account{reigns: s.reigns, arbiters: int64(len(s.options.Arbiters)), invariants: s.audit.Verdict()}
 	s.accountForDamage(&left, best)
+	left.terms, left.dependsOn = s.terms.all(best, s.World.Engine.Now()), s.voters
+	if elect := s.parameters.elect; elect != "" {
+		left.dependsOn = slices.Concat(s.voters, s.World.System(elect).Members())
+	}
 	left.known = best != nil && (reigns || s.options.Elects(up, s.voters))
 	switch {
 	case !s.World.Scenario.KeepsHistories():

@@ -80,6 +80,11 @@ var major = []entry{
 	},
 	{code: AssumedRestart, text: "The estimate assumes that {names} is restarted {1} after the repair (--rescue), to close its connections."},
 	{
+		code: UnclearLossCause, direction: Pessimistic,
+		text:   "The RPO of fault {names} may be too long: it counts writes that \"{1}\" may have lost for another reason.",
+		remedy: "Compare with a run without this fault.",
+	},
+	{
 		code: NotPromoted, direction: Pessimistic,
 		text:   "At least once, a standby of {names} was not promoted, because it was more than {1} writes behind.",
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",

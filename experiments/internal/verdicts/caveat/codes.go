@@ -29,6 +29,7 @@ const (
 	MissedPeak        Code = "missed-peak"
 	StalePool         Code = "stale-pool"
 	AssumedRestart    Code = "assumed-restart"
+	UnclearLossCause  Code = "unclear-loss-cause"
 	NotPromoted       Code = "too-far-behind"
 	Difference        Code = "product-difference"
 	NoRestartPolicy   Code = "no-restart-policy"

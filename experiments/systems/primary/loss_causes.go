@@ -1,0 +1,106 @@
+package primary
+
+import (
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/measures"
+	"nines/nodes"
+)
+
+// This file decides which faults a loss counts for. One run cannot show what would have happened without
+// a fault. So a loss counts for every fault that cannot be ruled out, and a caveat says when that is
+// more than one.
+
+// findSuspects selects the episodes that may have caused the loss. machines are those that the store depends on.
+func (b *lostBranch) findSuspects(episodes []*experiments.Episode, machines []nodes.ID) {
+	// The loss is final once the old primary has both stopped and been replaced.
+	final := max(b.replaced, b.idle[len(b.idle)-1].From)
+	episodes = slices.DeleteFunc(slices.Clone(episodes), func(p *experiments.Episode) bool { return p.Missed || p.From > final })
+
+	stopped, isIdle := b.idleSince(b.replaced)
+	stopsPrimary := func(p *experiments.Episode) bool { return p.From == stopped && p.Group(b.machine) > 0 }
+	wasStopped := isIdle && b.forkedOff() == b.replaced && slices.ContainsFunc(episodes, stopsPrimary)
+
+	var latest *experiments.Episode
+	hasTrigger := false
+	for _, p := range episodes {
+		if !mayCauseFailover(p, machines) {
+			continue
+		}
+		latest = p
+		var isSuspect bool
+		switch {
+		case p.From >= b.fork: // it may have interrupted the replication
+			isSuspect = !wasStopped || p.To >= stopped
+			hasTrigger = hasTrigger || isSuspect
+		case wasStopped || p.To < b.fork: // the replication went on despite it, and something else ended that
+		case p.As != nil && p.As.Kind.Downs && p.Group(b.machine) == 0: // a machine that stays down changes nothing
+			isSuspect = p.To <= final
+		default: // such as packet loss, which can cause a failover at any time
+			isSuspect = true
+		}
+		if isSuspect {
+			b.suspects = append(b.suspects, p)
+		}
+	}
+	if latest == nil && len(episodes) > 0 { // the fault of another system may have overloaded this one
+		latest = episodes[len(episodes)-1]
+	}
+	if !hasTrigger && latest != nil && !slices.Contains(b.suspects, latest) { // its effect may come late
+		b.isGuess = b.suspects == nil
+		b.suspects = append(b.suspects, latest)
+	}
+}
+
+// mayCauseFailover tells whether an episode hits the network, or one of some machines.
+func mayCauseFailover(p *experiments.Episode, machines []nodes.ID) bool {
+	if p.As != nil && p.As.Kind.Name == deleteName {
+		return false
+	}
+	isNetworkFault := p.As != nil && (p.As.Kind.Groups || p.As.Kind.Path)
+	return isNetworkFault || slices.ContainsFunc(machines, func(id nodes.ID) bool { return p.Group(id) > 0 })
+}
+
+// unclearCauses returns a caveat for each measured RPO that may include a loss with another cause.
+func unclearCauses(o *experiments.Observation, system string) (all caveat.List) {
+	for _, e := range o.Scenario.Measures {
+		if e.Measure.Name == rpoName && e.Args["system"] == system && hasUnclearCause(o, system, e.Args["fault"]) {
+			all = all.With(caveat.About(caveat.UnclearLossCause, e.Args["fault"], system))
+		}
+	}
+	return all
+}
+
+func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
+	left, isRecorded := o.Account(system).(account)
+	if !isRecorded || left.damaged {
+		return false
+	}
+	l := lossesOf(o, system)
+	isOwn := func(p *experiments.Episode) bool { return p.Fault == fault }
+	isOther := func(p *experiments.Episode) bool { return p.Fault != fault }
+	for _, b := range l.branches {
+		if !slices.ContainsFunc(b.suspects, isOwn) {
+			continue
+		}
+		// A write can be dropped twice, if a primary in between had it again.
+		sharesLoss := func(c lostBranch) bool {
+			return slices.ContainsFunc(c.suspects, isOther) && slices.Contains(c.dropped, uint64(b.oldest.ID))
+		}
+		if b.isGuess || slices.ContainsFunc(l.branches, sharesLoss) {
+			return true
+		}
+	}
+	// A fault during a restore may or may not have made that restore lose more.
+	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
+		i := left.repairOf(at)
+		if i < 0 || l.gaps[i].To == 0 || at.From == left.repairs[i].struck {
+			return false
+		}
+		return slices.ContainsFunc(o.Episodes, func(p *experiments.Episode) bool {
+			return isOther(p) && !p.Missed && left.repairs[i].struck <= p.From && p.From <= left.repairs[i].from
+		})
+	})
+}
