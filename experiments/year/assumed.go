@@ -8,10 +8,12 @@ import (
 
 // AssumedFactor returns by how much all assumed rates must be multiplied for the bad minutes to
 // equal the budget; 0 if there is no such factor. It can exist where no single risk has a Flip.
-func (s *Study) AssumedFactor() float64 { return s.AssumedFlip().At }
+func (s *Study) AssumedFactor() float64 { return s.assumedFlip().At }
 
-// AssumedFlip is AssumedFactor with its Doubt. It names no fault or input, and At is 0 if there is no such factor.
-func (s *Study) AssumedFlip() Flip {
+// AssumedMargin is to AssumedFactor what Flip.Margin is to Flip.At.
+func (s *Study) AssumedMargin() float64 { return s.assumedFlip().Margin }
+
+func (s *Study) assumedFlip() Flip {
 	assumed := slices.DeleteFunc(slices.Clone(s.stage.Risks), func(r *modes.Risk) bool { return !r.Assumed })
 	if len(assumed) == 0 || s.Goal == 0 || !s.canPass() {
 		return Flip{}

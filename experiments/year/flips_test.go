@@ -28,10 +28,18 @@ measure: {to: 1m}
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := study.AssumedFlip()
-		t.Log(f, study.Flips())
-		if f.At-f.Doubt > want || f.At < want {
-			t.Errorf("seed %d: break-even between %g and %g times the rates, want %g", seed, f.At-f.Doubt, f.At, want)
+		high := study.AssumedFactor()
+		if low := high - study.AssumedMargin(); low > want || high < want {
+			t.Errorf("seed %d: break-even between %g and %g times the rates, want %g", seed, low, high, want)
+		}
+		// With "wear" alone, 0.0376x² + 2.03 = 52.6 at x = 36.7. The worst case must warn no later, but not much sooner.
+		const wantOfWear = 36.7
+		possible := study.PossibleFlips()
+		if len(possible) != 1 || possible[0].Fault != "wear" {
+			t.Fatalf("seed %d: possible break-even rates %v, want one of wear", seed, possible)
+		}
+		if x := possible[0].At / possible[0].Now; x > wantOfWear || x < wantOfWear/2 {
+			t.Errorf("seed %d: wear may reach the budget at %g times its rate, want just below %g", seed, x, wantOfWear)
 		}
 	}
 }

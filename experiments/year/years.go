@@ -39,13 +39,13 @@ type Flip struct {
 	Now   float64 `json:"now"`
 	At    float64 `json:"at"`
 
-	// Doubt is how far below At the value would be if all that was not simulated were downtime.
-	Doubt float64 `json:"doubt,omitempty"`
+	// Margin is how far below At the value would be if all that was not simulated were downtime.
+	Margin float64 `json:"margin,omitempty"`
 }
 
 // newFlip returns the flip of an input. The values of b are in multiples of unit.
 func newFlip(fault, input string, now float64, b estimate.BreakEven, unit float64) Flip {
-	return Flip{fault, input, stats.Round(now), stats.Round(b.At * unit), stats.Round((b.At - b.Low) * unit)}
+	return Flip{fault, input, stats.Round(now), stats.Round(b.At * unit), stats.Round(max(0, b.At-b.Low) * unit)}
 }
 
 // Flips returns how far the rate of each risk may be off until the verdict changes, the nearest
@@ -63,6 +63,25 @@ func (s *Study) Flips() (flips []Flip) {
 			flips = append(flips, newFlip(r.Name, "together", r.Together, share, 1))
 		}
 	}
+	return nearestFirst(flips)
+}
+
+// PossibleFlips covers the risks without a Flip, whose simulated modes never reach the budget. It returns
+// the higher rates at which they would, if all that was not simulated were downtime.
+func (s *Study) PossibleFlips() (flips []Flip) {
+	if s.Goal == 0 || !s.canPass() {
+		return nil
+	}
+	e := s.judged()
+	for _, r := range s.stage.Risks {
+		if factor := e.RateFactor(allowed(s.Goal), r); factor.At == 0 && factor.Low > 1 {
+			flips = append(flips, Flip{Fault: r.Name, Input: "perYear", Now: stats.Round(r.PerYear), At: stats.Round(factor.Low * r.PerYear)})
+		}
+	}
+	return nearestFirst(flips)
+}
+
+func nearestFirst(flips []Flip) []Flip {
 	slices.SortStableFunc(flips, func(a, b Flip) int { return cmp.Compare(max(a.At/a.Now, a.Now/a.At), max(b.At/b.Now, b.Now/b.At)) })
 	return flips
 }

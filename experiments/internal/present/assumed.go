@@ -35,7 +35,7 @@ func assumedBreakEvenNotes(y OneYear) []string {
 	isIncomplete := y.Unknown.What != "" || y.Interrupted
 	switch factor := y.AssumedFactor; {
 	case !applies || isIncomplete:
-	case isBreakEvenRange(factor, y.AssumedDoubt):
+	case isBreakEvenRange(factor, y.AssumedMargin):
 		return []string{assumedBreakEvenRange(y)}
 	case factor > 1:
 		return []string{fmt.Sprintf(flipsAt, "missed", roughFactor(factor))}
@@ -47,12 +47,12 @@ func assumedBreakEvenNotes(y OneYear) []string {
 
 // isBreakEvenRange reports whether a break-even value must be shown as a range, because what was not
 // simulated could lower it by more than "about" suggests.
-func isBreakEvenRange(at, doubt float64) bool {
+func isBreakEvenRange(at, margin float64) bool {
 	const tolerance = 0.2 // relative; year leaves a sampling error of about this size, too
-	return doubt > tolerance*at
+	return margin > tolerance*at
 }
 
 func assumedBreakEvenRange(y OneYear) string {
 	return fmt.Sprintf("Downtime may equal the error budget at %s to %s times the assumed failure rates.",
-		roughFactor(y.AssumedFactor-y.AssumedDoubt), roughFactor(y.AssumedFactor))
+		roughFactor(y.AssumedFactor-y.AssumedMargin), roughFactor(y.AssumedFactor))
 }

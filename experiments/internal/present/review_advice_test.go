@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/year"
 )
 
 func TestAReviewNamesWhatItsAnswersRestOn(t *testing.T) {
@@ -43,15 +44,36 @@ func TestAPartialEstimateIsNotCalledTheDowntime(t *testing.T) {
 func TestAnUncertainBreakEvenIsARange(t *testing.T) {
 	r, src := shopReview(t)
 	demandInOrder(t, visible(r.Page(src)), "Break-even rate", " 0.50 times as often")
-	r.Flips[0].Doubt = 1.5
+	r.Flips[0].Margin = 1.5
 	demandInOrder(t, visible(r.Page(src)), "Break-even rate", "0.25 to 0.50 times as often")
 	note := sensitivityNotes(r.OneYear)[0]
 	demandInOrder(t, note, `"wear" occurs 1.5 to 3.0 times a year instead of 6.0`)
 	if language.Chinese.Text(note) == note {
 		t.Errorf("not translated: %s", note)
 	}
-	r.Flips[0].Doubt = r.Flips[0].At
+	r.Flips[0].Margin = r.Flips[0].At
 	demandInOrder(t, visible(r.Page(src)), "or less often", "0 to 0.50 times as often")
+}
+
+func TestAnUncertainShareOfCommonCausesIsARange(t *testing.T) {
+	r, src := shopReview(t)
+	r.Flips = []year.Flip{{Fault: "wear", Input: "together", Now: 0.01, At: 0.4, Margin: 0.3}}
+	demandInOrder(t, sensitivityNotes(r.OneYear)[0], "together: 10% to 40% instead of 1.0%")
+	demandInOrder(t, visible(r.Page(src)), "10% to 40% of failures also hitting")
+}
+
+func TestAPossibleBreakEvenComesFirstIfItIsNearer(t *testing.T) {
+	r, src := shopReview(t)
+	r.PossibleFlips = []year.Flip{{Fault: "wear", Input: "perYear", Now: 6, At: 60}}
+	r.Flips = []year.Flip{{Fault: "other", Input: "perYear", Now: 1, At: 50}}
+	note := sensitivityNotes(r.OneYear)[0]
+	demandInOrder(t, note, "not simulated", `"wear" occurs over 60 times a year instead of 6.0`)
+	if language.Chinese.Text(note) == note {
+		t.Errorf("not translated: %s", note)
+	}
+	demandInOrder(t, visible(r.Page(src)), "Break-even rate", "or more often")
+	r.Flips[0].At = 5
+	demandInOrder(t, sensitivityNotes(r.OneYear)[0], `"other"`)
 }
 
 func TestAMetGoalDoesNotRuleOutDataLoss(t *testing.T) {

@@ -116,8 +116,8 @@ func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 			continue
 		}
 		low := flip.At
-		if isBreakEvenRange(flip.At, flip.Doubt) {
-			low -= flip.Doubt
+		if isBreakEvenRange(flip.At, flip.Margin) {
+			low -= flip.Margin
 		}
 		if flip.Input == "together" {
 			details = append(details, v.say("{1} of failures also hitting a second target", v.valueOrSpan(roughPercent(low), roughPercent(flip.At))))
@@ -130,6 +130,11 @@ func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
 			c.Text = v.say("every {1}", v.valueOrSpan(shortestGap, v.meanTime(meanGapAtRate(f, least))))
 		}
 		details = append(details, v.say("{1} times as often", v.valueOrSpan(roughFactor(least), roughFactor(most))))
+	}
+	for _, flip := range v.year.PossibleFlips {
+		if flip.Fault == f.Name && v.knowsBreakEvenRates() {
+			c.Text = v.say("every {1}, or more often", v.meanTime(meanGapAtRate(f, flip.At/flip.Now)))
+		}
 	}
 	c.Detail = v.list(details)
 	if len(details) == 2 {
@@ -158,7 +163,7 @@ func (v yearView) ratesNote() string {
 		flips = v.say("With --goal, this table also shows the failure rate at which the verdict would change.")
 	case !v.knowsBreakEvenRates():
 		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
-	case len(y.Flips) > 0:
+	case len(y.Flips)+len(y.PossibleFlips) > 0:
 		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. It is a range where failures that were not simulated could lower it. An empty cell means that the simulated failure modes give no such rate; the others may.")
 	case y.BadMinutes.Value > y.Budget:
 		flips = v.say("No single failure rate changes the verdict: whichever fault is removed, the downtime still exceeds the error budget.")
@@ -173,7 +178,7 @@ func (v yearView) ratesNote() string {
 func (v yearView) assumedBreakEven() string {
 	switch factor := v.year.AssumedFactor; {
 	case len(v.year.Assumed) == 0 || !v.knowsBreakEvenRates():
-	case isBreakEvenRange(factor, v.year.AssumedDoubt):
+	case isBreakEvenRange(factor, v.year.AssumedMargin):
 		return v.Text(assumedBreakEvenRange(v.year))
 	case factor > 1:
 		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))

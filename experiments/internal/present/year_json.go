@@ -15,6 +15,8 @@ type OneYear struct {
 	Flips  []year.Flip  `json:"flips"`  // the failure rates at which the verdict would change
 	Ranges []year.Range `json:"ranges"` // the results at both ends of each input given as a range
 
+	PossibleFlips []year.Flip `json:"possibleFlips,omitempty"` // the rates from which unsimulated failure modes may change it
+
 	FulfilledYears year.Years `json:"fulfilledYears,omitzero"`
 	SkippedRules   []string   `json:"skippedRules,omitempty"` // expectations of the scenario that were not checked
 
@@ -23,8 +25,8 @@ type OneYear struct {
 	Shares []year.Share `json:"shares,omitempty"` // the ratio measures under measure.report
 
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
-	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"`    // the factor on all assumed rates that changes the verdict
-	AssumedDoubt  float64            `json:"assumedRatesFlipDoubt,omitempty"` // of that factor, as in year.Flip
+	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"`     // the factor on all assumed rates that changes the verdict
+	AssumedMargin float64            `json:"assumedRatesFlipMargin,omitempty"` // of that factor, as in year.Flip
 
 	Interrupted bool `json:"interrupted,omitempty"`
 

@@ -90,7 +90,7 @@ func (y *AllYears) Tell(p *Page) { p.years(y.All(), y.RankedCaveats) }
 // Interrupt marks a year of a command that was stopped, and withdraws each "met".
 func (y *OneYear) Interrupt() {
 	y.Interrupted, y.Met = true, false
-	y.Flips, y.AssumedFactor, y.AssumedDoubt = nil, 0, 0
+	y.Flips, y.PossibleFlips, y.AssumedFactor, y.AssumedMargin = nil, nil, 0, 0
 	if y.Fulfilled != nil {
 		y.Fulfilled.Met = false
 	}

@@ -317,7 +317,7 @@ func inputRangeNotes(y OneYear) (notes []string) {
 func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	note := func(format string, args ...any) { notes = append(notes, fmt.Sprintf(format, args...)) }
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it
-		y.Years.Bad, y.Flips = 0, nil
+		y.Years.Bad, y.Flips, y.PossibleFlips = 0, nil, nil
 	}
 	isIncomplete := y.Unknown.What != "" || y.NoAllClear != ""
 	if y.Goal > 0 && isIncomplete {
@@ -359,11 +359,25 @@ func sensitivityNotes(y OneYear) (notes []string) {
 			scale = 100 // percent
 		}
 		switch at, now := rough(scale*f.At), rough(scale*f.Now); {
-		case isBreakEvenRange(f.At, f.Doubt):
-			notes = append(notes, fmt.Sprintf(span, f.Fault, rough(scale*(f.At-f.Doubt)), at, now))
+		case isBreakEvenRange(f.At, f.Margin):
+			notes = append(notes, fmt.Sprintf(span, f.Fault, rough(scale*(f.At-f.Margin)), at, now))
 		case at != now:
 			notes = append(notes, fmt.Sprintf(point, opposite, f.Fault, at, now))
 		}
 	}
-	return notes
+	notes = append(possibleFlipNotes(y), notes...)
+	return notes[:min(notesMax, len(notes))]
+}
+
+// possibleFlipNotes warns of a fault that may use up the error budget sooner than any with a known break-even rate.
+func possibleFlipNotes(y OneYear) []string {
+	if len(y.PossibleFlips) == 0 {
+		return nil
+	}
+	f := y.PossibleFlips[0]
+	if slices.ContainsFunc(y.Flips, func(known year.Flip) bool { return (known.At-known.Margin)/known.Now <= f.At/f.Now }) {
+		return nil
+	}
+	const note = "Failure modes that were not simulated may exceed the error budget if %q occurs over %s times a year instead of %s."
+	return []string{fmt.Sprintf(note, f.Fault, rough(f.At), rough(f.Now))}
 }

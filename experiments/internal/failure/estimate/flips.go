@@ -11,7 +11,7 @@ import (
 // BreakEven is the value of an input at which the downtime reaches a limit. The zero value means that
 // there is none.
 type BreakEven struct {
-	At float64 // according to the estimate
+	At float64 // according to the estimate; 0 if only what was not simulated could reach the limit
 
 	// Low counts all that was not simulated as downtime. It can be far below At: overlapping faults may be too
 	// rare to need a trial at today's rates, but they grow with the square of the rates. It is 0 if
@@ -45,10 +45,11 @@ func (e *Estimate) RateFactor(minutes float64, risks ...*modes.Risk) BreakEven {
 		l.addUnsimulated(&worst, risks)
 	}
 	most := rarely * modes.Year / busy
-	if at := solve(estimated[:], minutes, most); most > 1 && at > 0 {
-		return BreakEven{at, min(at, solve(worst[:], minutes, most))}
+	if most <= 1 {
+		return BreakEven{}
 	}
-	return BreakEven{}
+	at, low := solve(estimated[:], minutes, most), solve(worst[:], minutes, most)
+	return BreakEven{at, min(cmp.Or(at, low), low)}
 }
 
 // addEstimated adds the line's estimate. Where many faults overlap, its trials tell which risks take part.

@@ -125,8 +125,7 @@ func (y Year) estimate(s *experiments.Scenario) (present.OneYear, *year.Study, e
 // YearOf returns what a study knows. Its advice is for a budget so many times its own.
 func YearOf(study *year.Study, times float64) present.OneYear {
 	one := present.OneYear{Result: study.Result(stats.Confidence), Years: study.Years(), Flips: study.Flips()}
-	assumed := study.AssumedFlip()
-	one.AssumedFactor, one.AssumedDoubt = assumed.At, assumed.Doubt
+	one.PossibleFlips, one.AssumedFactor, one.AssumedMargin = study.PossibleFlips(), study.AssumedFactor(), study.AssumedMargin()
 	if one.Fulfilled != nil {
 		one.FulfilledYears = study.FulfilledYears()
 	}
