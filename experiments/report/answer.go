@@ -29,6 +29,17 @@ func Write(w io.Writer, r *run.Result, s Style, c Closing) error {
 // WriteIn is like Write, with the sentences in a language. The tables stay as they are.
 func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	a := &answer{result: r, style: s, language: l}
+	output := a.compose(c)
+	if a.glossary.isIncomplete {
+		labelled := &answer{result: r, style: s, language: l, labelsTimeline: true}
+		output = labelled.compose(c)
+	}
+	return s.Print(w, output)
+}
+
+// compose returns the whole output.
+func (a *answer) compose(c Closing) string {
+	r := a.result
 	for i := range r.Variants {
 		name := text.StringWidth(a.label(&r.Variants[i]))
 		a.nameWidth = max(a.nameWidth, name)
@@ -56,15 +67,15 @@ func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	examples := a.String()[soFar+len(over):]
 	a.closing(c)
 	head, closing := a.String()[:soFar], a.String()[soFar+len(over)+len(examples):]
-	if s.Verbose {
-		return s.Print(w, a.String())
+	if a.style.Verbose {
+		return a.String()
 	}
 	answer, fits := fitScreen(head, over, examples, closing)
 	if t := Count(r); !fits && (t.Met == t.All() || collapsed(r) != nil) {
 		answer, _ = fitScreen(head, examples, closing) // the report has the timeline, too
 		a.glossary.hasGap = false
 	}
-	return s.Print(w, a.withGlossary(answer))
+	return a.withGlossary(answer)
 }
 
 // fitScreen joins the sections of an answer. It drops blank lines between them, from the
@@ -103,6 +114,8 @@ type answer struct {
 	language  Language
 	glossary  glossary
 	nameWidth int // columns for a variant's name and the gap behind it
+
+	labelsTimeline bool // the rows of the timeline define their own names, because the glossary lacks room
 }
 
 // line adds a line. Where it is too long for a short answer it goes on in the

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -10,6 +11,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
+
+	"github.com/jedib0t/go-pretty/v6/text"
 )
 
 // glossary is the optional part of a table's legend. It defines the symbols, measures and names
@@ -19,6 +22,7 @@ type glossary struct {
 	measures     []experiments.Expression // the columns of the table
 	hasEmptyCell bool
 	hasGap       bool // a timeline has a period without a value
+	isIncomplete bool // some definitions found no room
 }
 
 // withGlossary inserts as many definitions into the finished output as fit on the screen.
@@ -37,17 +41,36 @@ func (a *answer) withGlossary(output string) string {
 	for _, definition := range definitions {
 		if more := words.Once(kept, definition); scrolls || len(a.packed(more)) <= free+gaps {
 			kept = more
+		} else {
+			a.glossary.isIncomplete = true
 		}
 	}
 	for ; !scrolls && kept != nil && free < len(a.packed(kept)); free++ {
 		lastGap := strings.LastIndex("\n"+below, "\n\n")
 		below = below[:lastGap] + below[lastGap+1:]
 	}
+	if a.glossary.hasEmptyCell && !slices.Contains(kept, a.emptyCellDefinition()) {
+		above = a.extendLastLine(above, a.style.glyphs().none+": "+a.language.Text("n/a"))
+	}
+	return above + a.glossaryLines(kept) + below
+}
+
+// extendLastLine appends a definition to the last line of an output, if it fits there.
+func (a *answer) extendLastLine(output, definition string) string {
+	extended := strings.TrimSuffix(output, "\n") + a.style.paint(dim, "; "+definition)
+	if lastLine := extended[strings.LastIndex(extended, "\n")+1:]; text.StringWidthWithoutEscSequences(lastLine) > a.style.Columns() {
+		return output
+	}
+	return extended + "\n"
+}
+
+// glossaryLines returns the lines that print some definitions.
+func (a *answer) glossaryLines(definitions []string) string {
 	var block strings.Builder
-	for _, line := range a.packed(kept) {
+	for _, line := range a.packed(definitions) {
 		block.WriteString(a.style.paint(dim, strings.TrimRight(line, " ")) + "\n")
 	}
-	return above + block.String() + below
+	return block.String()
 }
 
 // packed joins definitions into lines of the terminal's width.
@@ -58,9 +81,13 @@ func (a *answer) packed(definitions []string) []string {
 	return strings.Split(a.language.Wrap(strings.Join(definitions, "; "), a.style.Columns()), "\n")
 }
 
+func (a *answer) emptyCellDefinition() string {
+	return a.style.glyphs().none + ": " + a.language.Text("not measured, or no value")
+}
+
 func (a *answer) symbolDefinitions() (definitions []string) {
 	if a.glossary.hasEmptyCell {
-		definitions = append(definitions, a.style.glyphs().none+": "+a.language.Text("not measured, or no value"))
+		definitions = append(definitions, a.emptyCellDefinition())
 	}
 	if a.glossary.hasGap {
 		definitions = append(definitions, a.language.Text("blank in the timeline: no requests or samples then"))
@@ -125,25 +152,51 @@ func (a *answer) labelsOf(measure string) (labels []string) {
 	return labels
 }
 
-// nameDefinitions gives the scenario's `labels` of the variants, workloads and faults that an output
-// names. A changed lesson gets none, because a label such as "Three copies" may no longer be true.
+// nameDefinitions gives the labels of the variants, workloads and faults that an output names, unless
+// its timeline has them.
 func (a *answer) nameDefinitions(output string) (definitions []string) {
-	if len(a.result.File.Changed) > 0 {
-		return nil
-	}
 	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"(),+`, r) }
 	shown := strings.FieldsFunc(output, isSeparator)
 	for _, section := range []string{"variants", "load", "faults"} {
+		for name, label := range a.labels(section) {
+			if slices.Contains(shown, name) && !strings.Contains(output, "\n"+name+": "+label) {
+				definitions = append(definitions, fmt.Sprintf("%q: %s", name, label))
+			}
+		}
+	}
+	return definitions
+}
+
+// labels yields the names in one section of the scenario's `labels`, each with its label, if that says
+// more. A changed lesson has none, because a label such as "Three copies" may no longer be true.
+func (a *answer) labels(section string) iter.Seq2[string, string] {
+	return func(yield func(name, label string) bool) {
+		if len(a.result.File.Changed) > 0 {
+			return
+		}
 		for _, e := range yamledit.Entries(a.result.File.Tree.Get("labels").Get(section)) {
 			name, label := e.Key.Text, strings.Join(strings.Fields(e.Value.Text), " ")
-			if !slices.Contains(shown, name) || strings.EqualFold(label, strings.ReplaceAll(name, "-", " ")) {
+			if strings.EqualFold(label, name) || strings.EqualFold(label, strings.ReplaceAll(name, "-", " ")) {
 				continue
 			}
 			if translator, ok := a.language.(interface{ Label(string) string }); ok {
 				label = translator.Label(label)
 			}
-			definitions = append(definitions, fmt.Sprintf("%q: %s", name, label))
+			if !yield(name, label) {
+				return
+			}
 		}
 	}
-	return definitions
+}
+
+// rowName returns the name of a timeline's row, followed by its label if the timeline carries labels.
+// At least half of the width remains for the timeline itself.
+func (a *answer) rowName(section, row string) string {
+	for name, label := range a.labels(section) {
+		labelled := name + ": " + label
+		if a.labelsTimeline && name == row && text.StringWidth(labelled)+padding <= a.style.Columns()/2 {
+			return labelled
+		}
+	}
+	return row
 }

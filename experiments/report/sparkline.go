@@ -167,6 +167,9 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	lines := a.sparks(x, tracks)
 	for _, l := range lines {
 		label = max(label, min(text.StringWidth(a.several(l))+padding, labelMax))
+		if labelled := a.rowName("variants", a.several(l)); labelled != a.several(l) {
+			label = max(label, text.StringWidth(labelled)+padding)
+		}
 	}
 	if room := max(10, a.style.Columns()-label); room < x.columns {
 		x.columns = room
@@ -184,7 +187,11 @@ func (a *answer) timeline(runs []*experiments.Observation, heading string, track
 	heading = a.language.Text(heading + ", " + span(w.From) + " to " + span(w.To))
 	a.line("%s%s", strings.Repeat(" ", max(0, min(label, a.style.Columns()-text.StringWidth(heading)))), heading)
 	for _, l := range lines {
-		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
+		name := a.several(l)
+		if labelled := a.rowName("variants", name); text.StringWidth(labelled) < label {
+			name = labelled
+		}
+		a.line("%s%s", text.Pad(text.Trim(name, label-1), label, ' '), l.line)
 		a.glossary.hasGap = a.glossary.hasGap || strings.Contains(l.line, " ")
 	}
 	a.bands(faults, x, label)

@@ -87,7 +87,7 @@ func (s Style) faultTimings(fault string, runs []*experiments.Observation) (timi
 func (a *answer) faultLabel(fault string, variants []string, runs int) string {
 	room := max(labelMax, a.style.Columns()/2) - padding
 	if len(variants) == runs {
-		return text.Trim(fault, room)
+		return text.Trim(a.rowName("faults", fault), room)
 	}
 	fewestNames := a.fit(variants, a.style.Columns())
 	if named := fault + " (" + fewestNames + ")"; variants[0] != "" && text.StringWidth(named) <= room {

@@ -26,6 +26,7 @@ func (a *answer) numbers() {
 	switch {
 	case a.style.Verbose:
 		a.allNumbers()
+		a.WriteString(a.glossaryLines(a.nameDefinitions(a.String())))
 		return
 	case a.result.Study:
 		a.points()

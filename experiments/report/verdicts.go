@@ -155,9 +155,14 @@ func (a *answer) asides(all []promise) {
 		}
 	}
 	for _, aside := range texts {
-		names := a.fit(of[aside], a.style.Columns()-max(0, a.nameWidth-padding))
+		// A finding may use the whole line for its variants, because no other line tells who "2 more" are.
+		names := a.fit(of[aside], 2*padding)
 		if a.nameWidth > 0 {
 			names = text.Pad(names, max(a.nameWidth, text.StringWidth(names)+padding), ' ')
+		}
+		if len(of[aside]) > 1 && padding+text.StringWidthWithoutEscSequences(names+aside) > a.style.Columns() {
+			a.line("  %s", names)
+			names = strings.Repeat(" ", a.nameWidth)
 		}
 		a.line("  %s%s", names, aside)
 	}

@@ -1,5 +1,5 @@
 title: Does a parity disk wear out first?
-conclusion: "On RAID 4, the parity disk did {raid-4: busiest(twin)} of the work of five disks, and wore out. On RAID 5, the busiest disk did {raid-5: busiest(twin)}, and did not wear out."
+conclusion: "On RAID 4, the parity disk did {raid-4: busiest(twin)} of the work of five disks, and wore out. On RAID 5, no disk did over {raid-5: busiest(twin)}. \"twin\" is an identical array without faults."
 lesson: |
   An SSD can write only a limited number of bytes before it wears out. Here each
   of five disks is worn out after 2 MiB. Clients write about 1,000 blocks of 4 KiB

@@ -1,5 +1,5 @@
 title: "CAP: consistency or availability during a partition"
-conclusion: 'On the minority side of a partition, a majority quorum ("abd") served {abd: yield(left, during cut)} of requests. One replica per request ("one") served {one: yield(left, during cut)}, with {one: stale(left, during cut)} stale reads.'
+conclusion: 'In a partition, a linearizable quorum ("abd") served {abd: yield(left, during cut)} of the minority side ("left"). One replica per request ("one") served {one: yield(left, during cut)}, with {one: stale(left, during cut)} stale reads.'
 lesson: |
   Five machines keep the same keys: two at site A, three at site B. A run lasts a
   minute. For twenty seconds of it, the sites cannot reach each other. This is
