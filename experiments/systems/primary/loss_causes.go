@@ -22,6 +22,7 @@ func (b *lostBranch) findSuspects(episodes []*experiments.Episode, machines []no
 	stopped, isIdle := b.idleSince(b.replaced)
 	stopsPrimary := func(p *experiments.Episode) bool { return p.From == stopped && p.Group(b.machine) > 0 }
 	wasStopped := isIdle && b.forkedOff() == b.replaced && slices.ContainsFunc(episodes, stopsPrimary)
+	wasCutOff := slices.ContainsFunc(episodes, b.isCutOffBy)
 
 	var latest *experiments.Episode
 	hasTrigger := false
@@ -35,7 +36,7 @@ func (b *lostBranch) findSuspects(episodes []*experiments.Episode, machines []no
 		case p.From >= b.fork: // it may have interrupted the replication
 			isSuspect = !wasStopped || p.To >= stopped
 			hasTrigger = hasTrigger || isSuspect
-		case wasStopped || p.To < b.fork: // the replication went on despite it, and something else ended that
+		case wasStopped || wasCutOff || p.To < b.fork: // the replication went on despite it, and something else ended that
 		case p.As != nil && p.As.Kind.Downs && p.Group(b.machine) == 0: // a machine that stays down changes nothing
 			isSuspect = p.To <= final
 		default: // such as packet loss, which can cause a failover at any time
@@ -52,6 +53,13 @@ func (b *lostBranch) findSuspects(episodes []*experiments.Episode, machines []no
 		b.isGuess = b.suspects == nil
 		b.suspects = append(b.suspects, latest)
 	}
+}
+
+// isCutOffBy tells whether an episode separated the primary from its successor, from the fork until the failover.
+func (b *lostBranch) isCutOffBy(p *experiments.Episode) bool {
+	own, other := p.Group(b.machine), p.Group(b.successor)
+	separates := p.As != nil && p.As.Kind.Cuts && own > 0 && other > 0 && own != other
+	return separates && b.fork <= p.From && p.From <= b.forkedOff() && b.forkedOff() <= p.To
 }
 
 // mayCauseFailover tells whether an episode hits the network, or one of some machines.
@@ -81,6 +89,16 @@ func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
 	l := lossesOf(o, system)
 	isOwn := func(p *experiments.Episode) bool { return p.Fault == fault }
 	isOther := func(p *experiments.Episode) bool { return p.Fault != fault }
+	hasOtherCause := func(restore int) bool {
+		r := &left.repairs[restore]
+		mayHaveErased := func(p *experiments.Episode) bool {
+			return isOther(p) && !p.Missed && r.struck <= p.From && p.From <= r.from
+		}
+		sharesLoss := func(b lostBranch) bool {
+			return slices.Contains(b.restores, restore) && slices.ContainsFunc(b.suspects, isOther)
+		}
+		return slices.ContainsFunc(o.Episodes, mayHaveErased) || slices.ContainsFunc(l.branches, sharesLoss)
+	}
 	for _, b := range l.branches {
 		if !slices.ContainsFunc(b.suspects, isOwn) {
 			continue
@@ -89,18 +107,12 @@ func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
 		sharesLoss := func(c lostBranch) bool {
 			return slices.ContainsFunc(c.suspects, isOther) && slices.Contains(c.dropped, uint64(b.oldest.ID))
 		}
-		if b.isGuess || slices.ContainsFunc(l.branches, sharesLoss) {
+		if b.isGuess || slices.ContainsFunc(l.branches, sharesLoss) || slices.ContainsFunc(b.restores, hasOtherCause) {
 			return true
 		}
 	}
-	// A fault during a restore may or may not have made that restore lose more.
 	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
-		i := left.repairOf(at)
-		if i < 0 || l.gaps[i].To == 0 || at.From == left.repairs[i].struck {
-			return false
-		}
-		return slices.ContainsFunc(o.Episodes, func(p *experiments.Episode) bool {
-			return isOther(p) && !p.Missed && left.repairs[i].struck <= p.From && p.From <= left.repairs[i].from
-		})
+		restore := left.repairOf(at)
+		return restore >= 0 && l.gaps[restore].To > 0 && hasOtherCause(restore)
 	})
 }

@@ -1,6 +1,7 @@
 package primary
 
 import (
+	"slices"
 	"time"
 
 	"nines/experiments"
@@ -20,6 +21,7 @@ type lostBranch struct {
 	oldest   *history.Op
 	lastAck  sim.Time
 	fork     sim.Time               // the replication still worked then
+	restores []int                  // the indexes of those that could have brought some of the writes back
 	suspects []*experiments.Episode // that may have caused the loss
 	isGuess  bool                   // none of them was in effect
 }
@@ -78,8 +80,12 @@ func (a *account) lostBranches(lost history.History) (branches []lostBranch) {
 		b := lostBranch{term: &a.terms[i]}
 		for _, id := range b.dropped {
 			for _, write := range byID[id] {
-				if write.Return <= b.replaced && a.restoreWithout(write) >= 0 { // it counts in the gap of that restore
-					continue
+				restore := a.restoreWithout(write)
+				if restore >= 0 && write.Return <= b.replaced && !a.repairs[restore].spans(b.replaced) {
+					continue // it was gone already, or came back and was lost later
+				}
+				if restore >= 0 && !slices.Contains(b.restores, restore) {
+					b.restores = append(b.restores, restore)
 				}
 				if b.oldest == nil || write.Return < b.oldest.Return {
 					b.oldest = write

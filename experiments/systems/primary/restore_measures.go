@@ -88,6 +88,8 @@ func holds(parts map[protocol.Part]bool, op *history.Op) bool {
 	return !lacks(op.Key) && !slices.ContainsFunc(op.More, lacks)
 }
 
+func (r *repair) spans(t sim.Time) bool { return r.struck <= t && t <= r.to }
+
 // leftOut tells whether a write is missing after the restore, and had not been lost before the damage.
 func (r *repair) leftOut(op *history.Op) bool {
 	wasThere := r.before == nil || op.Return >= r.struck || holds(r.before, op)

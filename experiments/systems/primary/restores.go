@@ -25,6 +25,7 @@ type restores struct {
 	deleted sim.Time                // when a deletion was last commanded while nothing was missing
 	before  map[protocol.Part]bool  // what the store had then
 	sound   *protocol.Member        // the last primary that lacked nothing
+	soundAt sim.Time                // when it was last seen so
 	emptied sim.Time                // when a store without copies first began again with no data; 0: never
 	repairs []repair
 }
@@ -32,7 +33,7 @@ type restores struct {
 // repair is one period with missing data.
 type repair struct {
 	from, to sim.Time               // to is sim.Never until the data is back
-	struck   sim.Time               // by the deletion, or by the last loss of a disk
+	struck   sim.Time               // by the deletion, or by the fault that erased the data
 	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
@@ -100,7 +101,7 @@ func (s *store) lookForDamage() {
 		s.damage, r.to, r.parts = nil, now, s.holdings(m)
 	}
 	if m != nil && m.Leader() && !m.Damaged() {
-		s.sound = m
+		s.sound, s.soundAt = m, now
 	}
 }
 
@@ -111,12 +112,25 @@ func (s *store) newRepair(m *protocol.Member) repair {
 		return r
 	}
 	for _, p := range s.World.Episodes {
-		if p.As != nil && p.As.Kind.Name == "amnesia" && slices.ContainsFunc(p.Targets[0], func(id nodes.ID) bool { return slices.Contains(s.All, id) }) {
-			r.struck = max(r.struck, p.From)
+		if !s.erasesReplica(p) {
+			continue
+		}
+		if r.struck = max(r.struck, p.From); p.From >= s.soundAt { // later ones may have found nothing left to erase
+			break
 		}
 	}
 	r.before = s.holdings(s.sound)
 	return r
+}
+
+// erasesReplica tells whether an episode destroys all the data of a replica.
+func (s *store) erasesReplica(p *experiments.Episode) bool {
+	kinds := []string{"amnesia"}
+	if s.options.Persistence == protocol.Volatile {
+		kinds = append(kinds, "crash", "kill", "leak")
+	}
+	isHit := func(id nodes.ID) bool { return p.Group(id) > 0 }
+	return p.As != nil && slices.Contains(kinds, p.As.Kind.Name) && slices.ContainsFunc(s.All, isHit)
 }
 
 // holdings returns the writes that a member has, if a measure may ask for them.

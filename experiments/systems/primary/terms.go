@@ -18,6 +18,7 @@ type term struct {
 
 	// When another term took over. The times differ if this one has outlived a successor in a split brain.
 	firstReplaced, replaced sim.Time
+	successor               nodes.ID // its own machine if the run has ended first
 
 	lastShared uint64   // the ID of the last write that its successor began with too; 0 is none
 	dropped    []uint64 // the IDs of its writes after that one
@@ -98,7 +99,7 @@ type termRecorder struct {
 }
 
 func (r *termRecorder) promote(id nodes.ID, m *protocol.Member, now sim.Time) {
-	t := &openTerm{term: term{machine: id}, member: m}
+	t := &openTerm{term: term{machine: id, successor: id}, member: m}
 	r.open = append(r.open, t)
 	r.makeCurrent(t, now)
 }
@@ -106,6 +107,7 @@ func (r *termRecorder) promote(id nodes.ID, m *protocol.Member, now sim.Time) {
 func (r *termRecorder) makeCurrent(t *openTerm, now sim.Time) {
 	if r.current != nil {
 		r.current.replace(t.writes(), now)
+		r.current.successor = t.machine
 	}
 	r.current = t
 }
