@@ -1,6 +1,7 @@
 package importer_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -95,6 +96,31 @@ func TestErrorsSayWhatBecameOfAName(t *testing.T) {
 	} {
 		if _, err := tryImport(c.corrections, c.file); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("with %q: %v, want %q", c.corrections, err, c.want)
+		}
+	}
+}
+
+func TestACorrectedCallLeavesTheOthersGuessed(t *testing.T) {
+	file := project(`
+		web: {image: a, ports: ["80:80"], depends_on: [db, api]}
+		api: {image: b}
+		db: {image: postgres}`)
+	for corrections, want := range map[string][]string{
+		"systems.web.machines: 2":              {"systems.web.calls"},
+		"systems.web.calls.db.times: 3":        {"systems.web.calls.api"},
+		"systems.web.calls.db: ~":              {"systems.web.calls.api"},
+		"systems.web.calls.db.timeout: ~":      {"systems.web.calls.api"},
+		"systems.web.calls: {db: {}, api: {}}": nil,
+	} {
+		made, _ := imported(t, corrections, file)
+		var got []string
+		for _, g := range made.Guesses {
+			if strings.HasPrefix(g.Path, "systems.web.calls") {
+				got = append(got, g.Path)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("with %s, the guessed calls are %q, want %q:\n%s", corrections, got, want, made.Scenario)
 		}
 	}
 }

@@ -68,6 +68,22 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	return corrected, r.Err()
 }
 
+// markUncorrectedEntries keeps a comment that speaks of each entry of a map, such as a service's guessed calls.
+// A correction of one entry replaces the whole map, but says nothing about the others, so each gets the comment.
+func (d *draft) markUncorrectedEntries(before, after *document.Node) {
+	if before == after || after == nil {
+		return
+	}
+	shared := d.comments[before]
+	for _, e := range before.Entries {
+		now := after.Get(e.Key.Text)
+		if now == e.Value && shared.each != "" && d.comments[now].text == "" {
+			d.comments[now] = comment{text: shared.each, guess: shared.guess}
+		}
+		d.markUncorrectedEntries(e.Value, now)
+	}
+}
+
 // nestBelowScalar rewrites a change whose dotted path continues below a scalar in tree. For example, if query is
 // 5ms, then `query.cancel: true` becomes `query: {cancel: true}`. Other changes are returned as they are.
 func nestBelowScalar(tree *document.Node, change document.Entry) document.Entry {

@@ -36,6 +36,7 @@ type draft struct {
 type comment struct {
 	text  string
 	guess bool
+	each  string // if the comment is on a map and speaks of each entry: the same, said of one entry
 }
 
 // entry links an entry point to the load that sends its requests in the scenario.

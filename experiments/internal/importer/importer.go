@@ -102,12 +102,14 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	m.addUnreadInputGaps(taken.gaps)
 	d := newDraft(m)
 	// The placeholders let a correction remove a key that this import did not write.
-	drafted := m.corrections.withRemovalPlaceholders(d.scenario())
+	uncorrected := d.scenario()
+	drafted := m.corrections.withRemovalPlaceholders(uncorrected)
 	tree, err := d.correct(drafted, o)
 	if err != nil {
 		return nil, d.withHints(err, drafted)
 	}
 	tree = d.listMissingCalls(drafted, tree) // lists the gaps that the corrections leave open
+	d.markUncorrectedEntries(uncorrected, tree)
 	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
 	if o.Corrections != nil { // an invalid corrected scenario is never written, so errors must not name the output file
 		o.Name = "the corrected scenario"

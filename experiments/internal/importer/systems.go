@@ -225,7 +225,7 @@ func (d *draft) endpoint(k *mapBuilder, e *callgraph.Endpoint) {
 	if len(e.Calls) > 0 {
 		calls := d.calls(e)
 		if k.set("calls", calls); d.inNoTrace[e.System] {
-			d.comments[calls] = comment{text: "each is called once, in order", guess: true}
+			d.comments[calls] = comment{text: "each is called once, in order", guess: true, each: "called once, in order"}
 		}
 		for _, h := range d.jobQueues {
 			if h.producer == e.System {
