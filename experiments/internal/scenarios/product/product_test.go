@@ -113,6 +113,8 @@ func TestMistakesGetOnePlacedError(t *testing.T) {
 		scenario("{kind: zookeper}"):                                                        "zookeeper",
 		scenario("{kind: x}") + "products: {x: {title: X, kind: raft, cases: [{when: y}]}}": "y is not defined",
 		scenario("{kind: x}") + "products: {x: {title: X, kind: raft, keys: {y: 1}}}":       `4:45: unknown key "y"`,
+
+		scenario("{kind: x, settings: {n: 6}}") + "products: {x: {title: X, kind: raft, settings: {n: {default: 2, max: 5}}}}": "from 0 to 5",
 	} {
 		_, err := decode.File("test.yaml", []byte(text), nil, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), want) || len(err.(*document.Errors).List) != 1 {

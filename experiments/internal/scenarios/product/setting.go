@@ -39,8 +39,9 @@ func readSetting(r *document.Reader, e document.Entry) Setting {
 	defer f.Done()
 	s := Setting{
 		Name: e.Key.Text, Also: texts(r, f.Get("also")), Unit: r.String(f.Get("unit")), Values: texts(r, f.Get("values")), Doc: r.String(f.Get("doc")),
-		Source: r.String(f.Get("source")), Numeric: f.Get("min") != nil || f.Get("unit") != nil, most: math.Inf(1), outside: texts(r, f.Get("outside")),
+		Source: r.String(f.Get("source")), most: math.Inf(1), outside: texts(r, f.Get("outside")),
 	}
+	s.Numeric = f.Get("min") != nil || f.Get("max") != nil || f.Get("unit") != nil
 	s.precedence = precedence{readScopes(r, f.Get("specific"), f.Get("general")), r.Bool(f.Get("lowest")), texts(r, f.Get("yields-to"))}
 	s.named = r.Bool(f.Get("named"))
 	s.repeats, s.bySite = r.Bool(f.Get("repeats")), readBySite(r, f.Get("by-site"))
