@@ -36,6 +36,16 @@ func TestEachKindIsIntroduced(t *testing.T) {
 	}
 }
 
+func TestAnExampleDefinesItsWords(t *testing.T) {
+	c := Catalog{systems.Builtin()}
+	for kind, hasWorkload := range map[string]bool{"service": true, "mapreduce": false} {
+		p := NewPage(nil, report.Style{Width: 80}, "nines")
+		if p.introduce(c, c.Registry.System(kind)); strings.Contains(p.String(), "open-loop request rate") != hasWorkload {
+			t.Errorf("the introduction of %s is\n%s", kind, p)
+		}
+	}
+}
+
 func TestOwnKindIsIntroduced(t *testing.T) {
 	for _, name := range []string{"own", "log"} {
 		c := Catalog{systems.Builtin()}
