@@ -83,6 +83,8 @@ type app struct {
 	interrupt *interruption
 	serving   bool // a signal is the normal end of the command
 
+	hasPrintedJSON atomic.Bool // standard output takes one document, so a later error goes to standard error
+
 	// Flags that several commands have.
 	json    bool
 	quiet   bool
@@ -134,7 +136,7 @@ func (a *app) tellError(err error) int {
 	if limit := a.shortage.Load(); limit > 0 && code == Interrupted {
 		code, err = Misused, fmt.Errorf("%s\n%w", outOfMemory(limit), err)
 	}
-	if slices.Contains(a.args, "--json") {
+	if slices.Contains(a.args, "--json") && !a.hasPrintedJSON.Load() {
 		// A broken standard output is beyond help.
 		_, _ = a.out.Write(report.NewFailure(code, err).JSON())
 		return code
@@ -166,6 +168,7 @@ func inWords(err error) string {
 // document prints a value for programs.
 func (a *app) document(value any) error {
 	a.interrupt.beginReport()
+	a.hasPrintedJSON.Store(true)
 	_, err := a.out.Write(report.Encode(value))
 	return err
 }
