@@ -17,6 +17,11 @@ const seeds, coveredMin = 100, 93
 // untriedPair returns the lines, all without trials, of two machines that are each down for an hour twice a year.
 // together is the share of common-cause failures.
 func untriedPair(seed uint64, together float64) []*Line {
+	table, _ := pairTable(seed, together)
+	return table.Estimate(Yield).Lines
+}
+
+func pairTable(seed uint64, together float64) (*Table, *modes.Risk) {
 	crashes := modestest.CrashRisk(2)
 	crashes.Together = together
 	schedule := modes.New(modes.Options{
@@ -28,7 +33,7 @@ func untriedPair(seed uint64, together float64) []*Line {
 	schedule.Extend(10_000)
 	table := &Table{Facts: trial.Facts{Sites: 1}}
 	table.Update(schedule.Modes)
-	return table.Estimate(Yield).Lines
+	return table, crashes
 }
 
 // If both machines of a pair are down, the outage is certain, so the bound of that mode has no slack.
