@@ -62,14 +62,21 @@ func (o *options) withoutSpeculation() string {
 	return ""
 }
 
-// Advice warns of time-outs that are too short for the distances.
+// Advice warns of time-outs that are too short for the distances, and of a sloppy quorum without substitutes.
 func (o *options) Advice(s *experiments.Scenario) string {
 	trip := s.LongestTrip(o.Asked(), o.Replicas)
 	if trip < o.Timeout {
-		return o.impatient(s, trip)
+		return cmp.Or(o.impatient(s, trip), o.withoutSubstitutes())
 	}
 	return fmt.Sprintf("a round trip to the farthest replica takes %v on average, but replica-timeout is %v. Coordinators will mark that "+
 		"replica as down. Set replica-timeout to a few round trips.", trip, o.Timeout)
+}
+
+func (o *options) withoutSubstitutes() string {
+	if o.Hints != protocol.HintsSloppy || o.Machines() == 1 || o.Machines() > o.Fanout() {
+		return ""
+	}
+	return "every machine holds every key, so a sloppy quorum has no substitute replica, and acts like hints: coordinator. Add a machine, or lower copies."
 }
 
 // impatient warns of a load that leaves its coordinator before a read from the farthest replica

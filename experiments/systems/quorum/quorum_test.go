@@ -244,3 +244,16 @@ expect: [discarded(store) = 0, unrepaired(store) = 0]`
 		t.Error("the write never survived")
 	}
 }
+
+func TestASloppyQuorumNeedsSubstitutes(t *testing.T) {
+	const text = `
+systems: {store: {kind: quorum, replicas: 3, hints: sloppy}}
+load: {users: {calls: store, open: 1/s}}
+measure: {to: 1s}`
+	for setting, want := range map[string]bool{"replicas=3": true, "replicas=4": false, "copies=2": false, "hints=coordinator": false} {
+		f := scenariotest.Decode(t, registry(), text, "systems.store."+setting)
+		if got := strings.Contains(fmt.Sprint(f.Warnings), "no substitute"); got != want {
+			t.Errorf("with %s, the warnings are %q", setting, f.Warnings)
+		}
+	}
+}
