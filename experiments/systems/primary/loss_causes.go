@@ -7,6 +7,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/measures"
 	"nines/nodes"
+	"nines/sim"
 )
 
 // This file decides which faults a loss counts for. One run cannot show what would have happened without
@@ -34,7 +35,8 @@ func (b *lostBranch) findSuspects(episodes []*experiments.Episode, machines []no
 		var isSuspect bool
 		switch {
 		case p.From >= b.fork: // it may have interrupted the replication
-			isSuspect = !wasStopped || p.To >= stopped
+			beganFailover := slices.ContainsFunc(b.challenges, func(at sim.Time) bool { return p.From <= at && at <= stopped })
+			isSuspect = !wasStopped || p.To >= stopped || beganFailover
 			hasTrigger = hasTrigger || isSuspect
 		case wasStopped || wasCutOff || p.To < b.fork: // the replication went on despite it, and something else ended that
 		case p.As != nil && p.As.Kind.Downs && p.Group(b.machine) == 0: // a machine that stays down changes nothing
@@ -112,7 +114,6 @@ func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
 		}
 	}
 	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
-		restore := left.repairOf(at)
-		return restore >= 0 && l.gaps[restore].To > 0 && hasOtherCause(restore)
+		return slices.ContainsFunc(left.repairsOf(at), func(restore int) bool { return l.gaps[restore].To > 0 && hasOtherCause(restore) })
 	})
 }

@@ -1,6 +1,7 @@
 package primary
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -44,11 +45,20 @@ func (b *lostBranch) window(p *experiments.Episode) time.Duration {
 	if since, isIdle := b.idleSince(b.replaced); isIdle {
 		stopped = since
 	}
-	end := max(b.oldest.Return, min(p.From, stopped))
+	struck := min(p.From, stopped)
+	if killsLater(p) && p.Group(b.machine) > 0 {
+		struck = min(p.To, stopped)
+	}
+	end := max(b.oldest.Return, struck)
 	if length := end.Sub(b.oldest.Return) + b.runningTime(end, b.lastAck); length > 0 {
 		return length
 	}
 	return b.oldest.Return.Sub(b.oldest.Invoke) // a window of 0s would claim that nothing was lost
+}
+
+// killsLater tells whether an episode stops its targets only some time after it begins, as a memory leak does.
+func killsLater(p *experiments.Episode) bool {
+	return p.As != nil && p.As.Kind.Gradual && p.As.Kind.Downs
 }
 
 // losses is what a store has lost in a run.
@@ -139,8 +149,11 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 	}
 	for _, at := range measures.Strikes(o, args["fault"]) {
 		point := longest[at.From]
-		if i := left.repairOf(at); i >= 0 && l.gaps[i].To > 0 {
-			point = max(point, max(at.From, l.gaps[i].To).Sub(min(at.From, l.gaps[i].From)))
+		for _, i := range left.repairsOf(at) {
+			// A strike that finds the data missing already does not prolong the window.
+			if erased, gap := cmp.Or(left.repairs[i].erased, at.From), l.gaps[i]; gap.To > 0 {
+				point = max(point, max(erased, gap.To).Sub(min(erased, gap.From)))
+			}
 		}
 		points = append(points, point)
 	}

@@ -62,25 +62,37 @@ func uncopied(system string, since sim.Time) string {
 // roughly prints a time in whole seconds.
 func roughly(t sim.Time) string { return sim.FormatDuration(time.Duration(t).Truncate(time.Second)) }
 
-// restoreSpells has one for each strike after which data was missing, or nobody could tell.
+// restoreSpells has one for each period with missing data, from the fault's first strike that concerns it,
+// and one for each strike after which nobody could tell.
 func restoreSpells(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	left, q := accountOf(o, args["system"]), experiments.Quantity{Unit: experiments.Recovery}
+	counted := make(map[int]bool)
 	for _, at := range measures.Strikes(o, args["fault"]) {
-		switch i := left.repairOf(at); {
-		case i >= 0:
-			to := left.repairs[i].to
-			q.Spells = append(q.Spells, experiments.Spell{Length: min(to, o.End).Sub(at.From), Ended: to != sim.Never})
-		case !left.known && at.Next == sim.Never, left.emptied > at.From && left.emptied <= at.Next:
+		repairs := left.repairsOf(at)
+		for _, i := range repairs {
+			if r := &left.repairs[i]; !counted[i] {
+				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(max(at.From, r.erased)), Ended: r.to != sim.Never})
+				counted[i] = true
+			}
+		}
+		isUnknown := !left.known && at.Next == sim.Never
+		startedEmpty := left.emptied > at.From && left.emptied <= at.Next
+		if repairs == nil && (isUnknown || startedEmpty) {
 			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(at.From)})
 		}
 	}
 	return q
 }
 
-// repairOf returns the index of the first period with missing data that is not over at a
-// strike, and begins before the next one, and not by a later fault; -1 if there is none.
-func (a *account) repairOf(at measures.Strike) int {
-	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.to > at.From && r.from <= at.Next && r.struck <= at.From })
+// repairsOf returns the indexes of the periods with missing data that are not over at a strike, and
+// begin before the next one, and not by a later fault. A memory leak can cause several.
+func (a *account) repairsOf(at measures.Strike) (indexes []int) {
+	for i, r := range a.repairs {
+		if r.to > at.From && r.from <= at.Next && r.struck <= at.From {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
 }
 
 func holds(parts map[protocol.Part]bool, op *history.Op) bool {
@@ -93,7 +105,10 @@ func (r *repair) spans(t sim.Time) bool { return r.struck <= t && t <= r.to }
 // leftOut tells whether a write is missing after the restore, and had not been lost before the damage.
 func (r *repair) leftOut(op *history.Op) bool {
 	wasThere := r.before == nil || op.Return >= r.struck || holds(r.before, op)
-	return op.Invoke <= r.to && !holds(r.parts, op) && wasThere
+	if op.Invoke > r.to || holds(r.parts, op) || !wasThere {
+		return false
+	}
+	return op.Return <= r.to || slices.Contains(r.log, uint64(op.ID)) // one in flight may have arrived after the restore
 }
 
 // restoreWithout returns the index of the restore that left out a lost write, or -1.

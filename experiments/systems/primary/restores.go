@@ -12,8 +12,8 @@ import (
 	"nines/sim"
 )
 
-var damage = &nodes.Event{Name: "damage", Noun: "period with missing data", Doc: "the store is missing data after a deletion or the loss " +
-	"of all disks; the event lasts until the data is restored"}
+var damage = &nodes.Event{Name: "damage", Noun: "period with missing data", Doc: "the store is missing data after a deletion or, with " +
+	"`archive` or `delayed`, after the loss of all disks; the event lasts until the data is restored"}
 
 // restores is what a store knows of its copies, and of the damage to its data.
 type restores struct {
@@ -34,9 +34,11 @@ type restores struct {
 type repair struct {
 	from, to sim.Time               // to is sim.Never until the data is back
 	struck   sim.Time               // by the deletion, or by the fault that erased the data
+	erased   sim.Time               // when the data went, which is later for a leak; 0 if unknown
 	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
+	log      []uint64               // the IDs of the writes that it had executed by then
 }
 
 // addReplicas adds the members, in the order in which their sites are written.
@@ -99,6 +101,9 @@ func (s *store) lookForDamage() {
 		s.World.Over(s.damage)
 		r := &s.repairs[len(s.repairs)-1]
 		s.damage, r.to, r.parts = nil, now, s.holdings(m)
+		if s.World.Scenario.KeepsHistories() {
+			r.log = m.Writes()
+		}
 	}
 	if m != nil && m.Leader() && !m.Damaged() {
 		s.sound, s.soundAt = m, now
@@ -109,18 +114,34 @@ func (s *store) lookForDamage() {
 func (s *store) newRepair(m *protocol.Member) repair {
 	r := repair{from: s.World.Engine.Now(), to: sim.Never, struck: s.deleted, before: s.before}
 	if !m.BeganLog() && s.deleted > 0 || m == s.sound {
+		r.erased = s.deleted
 		return r
 	}
 	for _, p := range s.World.Episodes {
 		if !s.erasesReplica(p) {
 			continue
 		}
-		if r.struck = max(r.struck, p.From); p.From >= s.soundAt { // later ones may have found nothing left to erase
+		r.struck = max(r.struck, p.From)
+		if killsLater(p) && p.To >= s.soundAt {
+			r.erased = max(r.struck, s.soundUntil())
+		}
+		if p.From >= s.soundAt { // later ones may have found nothing left to erase
+			r.erased = max(r.erased, r.struck)
 			break
 		}
 	}
 	r.before = s.holdings(s.sound)
 	return r
+}
+
+// soundUntil returns when the last primary that lacked nothing stopped.
+func (s *store) soundUntil() sim.Time {
+	for _, reign := range s.reigns {
+		if reign.From <= s.soundAt && s.soundAt <= reign.To {
+			return min(reign.To, s.World.Engine.Now())
+		}
+	}
+	return s.soundAt
 }
 
 // erasesReplica tells whether an episode destroys all the data of a replica.

@@ -112,6 +112,7 @@ func (s *store) Hear(n nodes.Notice) {
 			s.World.Occur(s.name, replaced, 0)
 			s.noteBacklog(id)
 			s.notePreference(id)
+			s.terms.challenge(s.World.Engine.Now())
 		}
 		s.chosen = n.Node
 		s.noteObeyed(id)
@@ -143,8 +144,11 @@ func (s *store) look() {
 
 // watch notes what machines cannot tell: that they crash, stand still or go on.
 func (s *store) watch(i nodes.Incident) {
-	s.terms.watch(i)
 	id, crashed := i.Node.ID(), i.What == nodes.Crashed
+	if isSuspected := id == s.promoted && len(s.mistakes) > 0; isSuspected {
+		s.terms.challenge(i.At)
+	}
+	s.terms.watch(i)
 	if o := s.mistakes[id]; o != nil && crashed {
 		s.World.Cut(o)
 		delete(s.mistakes, id)

@@ -16,6 +16,8 @@ type term struct {
 	machine nodes.ID
 	idle    []measure.Window // in which it was paused, and from its end on
 
+	challenges []sim.Time // when a failover away from it was seen to be under way
+
 	// When another term took over. The times differ if this one has outlived a successor in a split brain.
 	firstReplaced, replaced sim.Time
 	successor               nodes.ID // its own machine if the run has ended first
@@ -110,6 +112,13 @@ func (r *termRecorder) makeCurrent(t *openTerm, now sim.Time) {
 		r.current.successor = t.machine
 	}
 	r.current = t
+}
+
+// challenge notes that a failover away from the current primary is under way.
+func (r *termRecorder) challenge(now sim.Time) {
+	if r.current != nil && r.current.member != nil {
+		r.current.challenges = append(r.current.challenges, now)
+	}
 }
 
 // watch follows the machines of primaries that crash, pause or resume.
