@@ -27,7 +27,7 @@ func Kind() *experiments.System {
 		Doc: "A read-through cache in front of another system. A hit is served from memory. On a miss, the cache reads from the backing store and keeps the value. " +
 			"A write goes to the store, and by default then invalidates the cached key. A full cache evicts the least recently used key, and a crash empties it.\n\n" +
 			"Keys are sharded across the machines, as memcached clients do. " +
-			"While a machine is down, another machine takes over its keys, so some reads may be stale, for at most `ttl`. Multi-key operations are rejected. " +
+			"While a machine is down, another machine takes over its keys, so some reads may be stale until the value expires, or indefinitely without `ttl`. Multi-key operations are rejected. " +
 			"A caller's consistency level (`read-level`) applies only to reads that miss. " +
 			"With `edge: true`, the cache is a content delivery network (CDN): each site caches values separately for its own clients.",
 		Differences: []experiments.Difference{
@@ -79,7 +79,7 @@ func (o *options) Params() []param.Param {
 				"If a site has no cache machines, or they fail, its clients use those with the lowest mean latency. Default: each key is on one machine, which all sites use"},
 		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the backing store, and the policies for calls to it"},
 		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "maximum number of keys per machine; adding another key evicts the least recently used one"},
-		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live of a cached value, counted from when the cache requested it from the store; default: until the key is written or evicted"},
+		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live of a cached value, counted from when the cache requested it from the store; default: until the key is evicted, purged, or written through this cache machine"},
 		{Name: "jitter", Value: param.Duration(&o.Jitter, 0, param.Day), Default: "0s", Doc: "each time to live is shortened at random by up to this much, so that values do not expire together"},
 		{Name: "write", Value: param.Choice(&o.Update, "invalidate update", false, true), Default: "invalidate",
 			Doc: "what a write does to the cached value; invalidate: the key is removed (write-around); update: the new value is cached (write-through)"},
@@ -94,7 +94,7 @@ func (o *options) Params() []param.Param {
 			Doc: "delay between a write through one cache machine and the purge messages that it sends to invalidate the key on the others. Network latency comes on top. " +
 				"A purge is resent every second until it is acknowledged, but is lost if its sender crashes. Writes that bypass the cache purge nothing. Default: no purges"},
 		{Name: "leases", Value: param.Choice(&o.Unleased, "true false", false, true), Default: "true",
-			Doc: "true: if a key is written while the cache is fetching it, the stale fetched value is not cached; false: the stale value is cached, as in a simple cache, and served until it expires"},
+			Doc: "true: if a key is purged or written through a cache machine while that machine is fetching it, the stale fetched value is not cached; false: the stale value is cached, as in a simple cache, and served until it expires"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),
 	}

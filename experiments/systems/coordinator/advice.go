@@ -72,7 +72,7 @@ func differences() []experiments.Difference {
 		"A client can close its session, which releases its locks at once. In the model a session ends only by expiring.",
 		"ZooKeeper clamps a session timeout to between 2 and 20 ticks. With `kind: coordinator` a value outside that range is an error; " +
 			"`kind: zookeeper` clamps it.",
-		"Conditional writes, transactions, access control lists and reconfiguration are not modelled.",
+		"Conditional writes, transactions and access control lists are not modelled. The faults `join` and `leave` change the membership as in Raft.",
 	} {
 		all = append(all, experiments.Difference{Product: "ZooKeeper", Text: text})
 	}

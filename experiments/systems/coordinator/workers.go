@@ -66,9 +66,9 @@ func (o *workerOptions) Params() []param.Param {
 			protocol.NoDefect, protocol.UntilExpired, protocol.TrustedWatch, protocol.UnmarkedNode, protocol.Herd, protocol.BlindRelease, protocol.LateWatch, protocol.OwnerByName), Default: "none",
 			Doc: "a deliberate bug, which the consistency checks should find; `until-expired`: the lock holder keeps working while it is " +
 				"disconnected; `trusted-watch`: a waiting worker takes the lock as soon as its predecessor in the queue is gone; `unmarked-node`: a " +
-				"worker cannot find its lock node after a lost response; `herd`: all waiting workers watch the holder (thundering herd); " +
+				"worker cannot find its lock node (a ZooKeeper znode) after a lost response; `herd`: all waiting workers watch the holder (thundering herd); " +
 				"`blind-release`: a release frees the lock even if another worker holds it; `late-watch`: a worker reads the member list before it sets " +
-				"its watch; `owner-by-name`: a restarted worker relies on the node of its old session, which will expire"},
+				"its watch; `owner-by-name`: a restarted worker relies on the znode of its old session, which will expire"},
 	}
 }
 

@@ -65,7 +65,7 @@ func differences() []experiments.Difference {
 		{
 			Product: "HDFS", ID: "client-retries", Direction: "optimistic",
 			When: "shortest(crash|kill:namenode) >= 0s and key(coordinator) = unset",
-			Text: "Without a standby, HDFS clients fail quickly if the NameNode is down or in safe mode. In the model they retry until their deadline, as they would with a standby.",
+			Text: "Without a standby, HDFS clients fail quickly if the NameNode is down or in safe mode. In the model they retry 15 times, which takes minutes, as they would with a standby.",
 		},
 		{
 			Product: "HDFS", ID: "failed-volumes", Direction: "optimistic",

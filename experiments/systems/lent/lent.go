@@ -29,7 +29,7 @@ func Kind() *experiments.System {
 			"the devices (checks that they still hold their fragments), repairs files and pays the owners. Use it to study durability, repair traffic and cost under churn.\n\n" +
 			"Each key of a workload is a file, which is read, replaced or deleted as a whole. A workload is optional. A " +
 			"run begins with all fragments of the initial files distributed, including to cheating devices.\n\n" +
-			"Faults can target the roles `device` and `broker`, as in `pool.device3` and `pool.broker`. A device that loses its disk rejoins as a new device.",
+			"Faults can target the roles `device` and `broker`, as in `fs.device3` and `fs.broker` for a system named `fs`. A device that loses its disk rejoins as a new device.",
 		Differences: differences(),
 		Exceptions:  exceptions(),
 		Verbs:       protocol.Verbs,

@@ -88,7 +88,7 @@ func (o *options) Params() []param.Param {
 				"message, the broker considers the device offline, and sends it no audits or new fragments"},
 		{Name: "grace", Value: param.Duration(&o.Grace, 0, 10*year), Default: "4h",
 			Doc: "grace period for an offline device: for this long after its last message, the broker still considers its fragments " +
-				"healthy and pays for them; 0s: they count as missing as soon as the broker knows that the device is offline"},
+				"healthy and pays for them. They never count as missing before the broker knows that the device is offline (see `check-in` and `goodbye`)"},
 		{Name: "repair", Value: param.Group(&o.repair, "delay"), Default: "0s",
 			Doc: "when the broker repairs a file that has fewer than `threshold` healthy " +
 				"fragments. A repair reads `needed` fragments, and recreates all that are missing"},
@@ -167,7 +167,7 @@ func (a *audit) Params() []param.Param {
 				"of audits passed, and starts at 100%. Storj's forgetting factor of 0.999 corresponds to 1000"},
 		{Name: "score", Value: param.Share(&a.score), Default: "96%", Idle: held, Doc: "a device is disqualified when its audit score falls below this value; 0%: never disqualify"},
 		{Name: "strike", Value: param.Bool(&a.Strike), Default: "true", Idle: held,
-			Doc: "a fragment that fails an audit counts as missing, and is not audited again; `false`: a failed audit only lowers the device's score"},
+			Doc: "a fragment that fails an audit counts as missing, and is not audited again; `false`: a failed audit only lowers the device's score, unless it was a repair read"},
 	}
 }
 

@@ -101,7 +101,7 @@ func (o *options) ofProducers() []param.Param {
 			Doc: "max.in.flight.requests.per.connection: maximum number of unacknowledged requests per producer and partition. Additional records wait, and are then sent as one batch"},
 		{Name: "linger", Value: param.Duration(&l.Linger, 0, param.Day), Default: "5ms", Doc: "linger.ms: how long a producer waits for more records to send in the same batch"},
 		{Name: "request-timeout", Value: span(&l.RequestTimeout), Default: "30s",
-			Doc: "request.timeout.ms: how long a producer waits for a response before it looks for a new leader. A crash of the leader's machine blocks the producer for this long"},
+			Doc: "request.timeout.ms: how long a producer waits for a response before it looks for a new leader. A crash of the leader's machine blocks the producer for this long, or until the machine restarts"},
 		{Name: "delivery-timeout", Value: span(&l.DeliveryTimeout), Default: "2m",
 			Doc: "delivery.timeout.ms: how long a producer keeps trying to publish a record. It continues past its caller's deadline, so a record can appear in the log after the caller has timed out"},
 	}

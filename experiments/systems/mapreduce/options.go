@@ -125,7 +125,7 @@ func (b *backups) Params() []param.Param {
 	return []param.Param{
 		{Name: "rule", Value: param.Choice(&b.Rule, "estimate age none", protocol.Estimate, protocol.Age, protocol.NoBackups), Default: "estimate",
 			Doc: "which tasks get a speculative attempt. `estimate`: every second, the task for which a new attempt " +
-				"would save the most time, estimated from its progress and from finished tasks, as in Hadoop; `age`: all tasks " +
+				"would save the most time, estimated from its progress and from finished tasks, as in Hadoop, once 5% of the phase's tasks have finished; `age`: all tasks " +
 				"that are still running, as in Google's MapReduce; `none`: no speculative execution"},
 		{Name: "after", Value: param.Duration(&b.After, 0, param.Day), Default: "3s", Idle: some,
 			Doc: "how long a task must have run before it can get a speculative attempt. With `rule: age`, a reduce " +

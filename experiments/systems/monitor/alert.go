@@ -47,7 +47,7 @@ func (a *alert) Params() []param.Param {
 			Doc: "the ratio that the alert monitors; errors: the share of requests that a service counted as failed; " +
 				"slow: the share of requests that took longer than `slower-than`; down: the share of targets whose scrape failed (1 − up); " +
 				"probe: the share of the monitor's own test reads that failed. " +
-				"A process that is down reports no metrics, so only `down` and `probe` detect that a whole system is down", Default: "errors"},
+				"A process that is down reports no metrics, so `errors` detects a total outage only while it can scrape a load balancer", Default: "errors"},
 		{Name: "targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe is routed like any other request"),
 			Doc: "whether the monitor scrapes the machines or their load balancers. A balancer also counts requests to which no machine responded; " +
 				"default: the balancers for the signals `errors` and `slow`, if there are any, and otherwise the machines"},

@@ -88,7 +88,7 @@ func (o *options) replicationParams() []param.Param {
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all majority", protocol.AckNone, protocol.AckOne, protocol.AckAll, ackMajority), &o.acks), Default: "one", Idle: o.alone,
 			Doc: "how many standbys must have a write on disk before it is acknowledged: `none` (asynchronous replication), `one` " +
-				"(semi-synchronous) or `all` (synchronous). `majority` waits until a majority of the voters have the write, or for all standbys if too " +
+				"(semi-synchronous) or `all` (synchronous). `majority` waits until a majority of the voters (replicas and arbiters) have the write, or for all standbys if too " +
 				"many voters are arbiters for that. `{B: 1}` waits for one standby at site B, and `{A2+B1: 1}` for one of these two machines. The " +
 				"primary does not count towards such a group: if that leaves the group too small, a write waits for its remaining machines, and always " +
 				"for at least one standby somewhere"},
@@ -146,11 +146,11 @@ func (o *options) failoverParams() []param.Param {
 				"responses take longer. A standby also waits for up to this time before it becomes a candidate"},
 		{Name: "hear", Value: param.Word(&o.hear, "quorum", "all-reachable", "none", "majority", "manager"), Default: "quorum", Idle: o.alone,
 			Doc: "which votes a standby needs to become the primary; `quorum`: votes from a majority, and from enough machines to find " +
-				"every acknowledged write; `majority`: votes from a majority, regardless of `ack`; `all-reachable`: votes from all machines that " +
+				"every write that `ack` made a standby confirm; `majority`: votes from a majority, regardless of `ack`; `all-reachable`: votes from all machines that " +
 				"respond; `none`: no votes; `manager`: like `all-reachable`, and an external failover manager (such as Orchestrator) must have lost " +
 				"contact with the primary too. The manager never fails, but the minority side of a network partition cannot reach it"},
 		{Name: "fencing", Value: param.Bool(&o.fencing), Default: "true", Idle: o.withoutFailover, Doc: "whether standbys reject writes from a deposed " +
-			"primary (one of an earlier epoch). With `false`, a deposed primary can overwrite the log of the new one"},
+			"primary (one from an earlier election). With `false`, a deposed primary can overwrite the log of the new one"},
 		{Name: "lease", Value: param.Duration(&o.Lease, 0, param.Day), Default: "0s",
 			Doc: "the leader lease: how long the primary may serve after a majority has responded to it. That majority promotes no other " +
 				"machine during the lease. 0s: no lease"},

@@ -35,6 +35,7 @@ func (r *route) Params() []param.Param {
 
 func (o *options) reconnectParam() param.Param {
 	p := o.reconnect.Param()
+	p.Doc += ". With `route: dns` or `balancer`, a refused request always fails at once"
 	p.Idle = param.Unless(func() bool { return o.route.kind != "dns" && o.route.kind != "balancer" }, "the route gives clients only one address, so "+
 		"a refused request fails at once")
 	return p

@@ -96,7 +96,7 @@ func (p *persist) Params() []param.Param {
 			Doc: "how writes are made durable; `sync`: a machine syncs each write to disk before it acknowledges it; `write-back`: " +
 				"writes are synced periodically, so a machine crash loses the latest writes but a process kill loses none; `snapshot`: writes are saved " +
 				"periodically, and both a crash and a kill lose the latest ones; `none`: writes never reach the disk. Default: sync"},
-		{Name: "every", Value: param.Duration(&p.every, time.Millisecond, param.Day), Doc: "time between two write-backs or snapshots; default: 1s",
+		{Name: "every", Value: param.Duration(&p.every, time.Millisecond, param.Day), Doc: "time between two write-backs or snapshots; with `save`, how often its conditions are checked; default: 1s",
 			Idle: param.Unless(func() bool { return p.mode == protocol.WrittenBack || p.mode == protocol.Snapshots }, "the kind is neither write-back nor snapshot")},
 		{Name: "save", Value: param.Text(&p.save), Idle: param.Unless(func() bool { return p.mode == protocol.Snapshots }, "the kind is not snapshot"),
 			Doc: "conditions for a snapshot, as pairs of seconds and writes like Redis's `save`. With `300 100 60 10000`, a snapshot is " +

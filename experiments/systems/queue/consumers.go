@@ -26,7 +26,8 @@ func (o *options) dispatchParam() param.Param {
 		Doc: "how messages reach the machines of the called service; direct: each machine is a competing consumer with its own prefetch limit. " +
 			"Messages go to the consumers in turn, bypassing any load balancer, and skipping consumers that are full or down; " +
 			"balanced: messages go through the service's load balancer, as with a push subscription, so a failed machine can use up the whole prefetch limit; " +
-			"auto: behaves like `direct`, but messages travel through the balancer until the first moment at which the two modes would differ; default: auto",
+			"auto: behaves like `direct`, but messages travel through the balancer until the first moment at which the two modes would differ. " +
+			"With `count-refusals`, or a single machine without a balancer, it behaves like `balanced`; default: auto",
 	}
 }
 

@@ -53,7 +53,7 @@ func differences() []experiments.Difference {
 			"Unless `poll` (RabbitMQ's failure detector interval) is set, a leader that loses its majority steps down."},
 		{Product: "RabbitMQ", Text: "A quorum queue redelivers requeued messages in the order in which they were returned, and some versions put them at the back of the queue. " +
 			"In the model, they keep their original position. " +
-			"The exception is a message refused by a worker that is down: it is hidden for a second, so newer messages overtake it."},
+			"The exception is a message that is refused while no other consumer is up: it is hidden for a second, so newer messages overtake it."},
 		{Product: "Amazon SQS", Text: "SQS's defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. Use `kind: sqs` to get its defaults and settings."},
 		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message when given an old receipt handle. To model the two extremes, set `late-acknowledgement` to `unless-taken` (delete it unless it was redelivered) or `deletes`."},
 	}
@@ -105,7 +105,9 @@ func (o *options) Params() []param.Param {
 			Doc: "delay before a message is redelivered after its consumer failed or the connection broke. The message goes ahead of all newer ones. " +
 				"Use `0s` for RabbitMQ's basic.reject; default: at the visibility timeout"},
 		{Name: "count-refusals", Idle: o.pulled, Value: param.Bool(&o.CountRefusals), Default: "false",
-			Doc: "true: a delivery that the called system refuses counts towards the delivery limit like a failed one, as when Lambda throttles a function behind SQS; false: it does not count, and the message is tried again after a second"},
+			Doc: "true: a delivery that is rejected unprocessed (connection refused, full queue, rate limit) counts towards the delivery limit like a failed one, " +
+				"as when Lambda throttles a function behind SQS; false: it does not count, and the message is tried again after a second, " +
+				"or at once if its consumer is down and another is up"},
 		{Name: "worker-timeout", Idle: o.noWorkerTimeout, Value: param.OrOff(param.Duration(&o.WorkerTimeout, time.Second, param.Day)),
 			Doc: "how long the queue takes to detect that a worker has crashed, paused or become unreachable, capped at `visibility`. The worker's deliveries then fail. " +
 				"They count towards the delivery limit only if the worker is a direct consumer (see `dispatch`); default: they fail after `visibility`, and always count"},

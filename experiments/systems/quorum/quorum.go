@@ -77,7 +77,7 @@ func (o *options) Params() []param.Param {
 		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator", Idle: o.alone,
 			Doc: "where writes for an unreachable replica are kept until it returns (hinted handoff); `coordinator`: on the coordinator, " +
 				"as in Cassandra, and the hint counts as an acknowledgement only with `write: any`; `sloppy`: on a substitute replica that counts " +
-				"towards the quorum, as in Dynamo, so a read can miss an acknowledged write"},
+				"towards the quorum, as in Dynamo, so a read can miss an acknowledged write. That needs more machines than `copies`"},
 		{Name: "hint-window", Value: param.Duration(&o.HintWindow, 0, 365*param.Day), Default: "3h", Idle: o.withoutHints,
 			Doc: "a coordinator stops storing hints for a replica that it has considered down for this long (Cassandra's " +
 				"max_hint_window); the substitute replicas of `hints: sloppy` have no such limit"},
@@ -85,7 +85,7 @@ func (o *options) Params() []param.Param {
 			Doc: "how long tombstones and hints are kept (Cassandra's gc_grace_seconds). A replica that has not learned of a delete by " +
 				"then brings the deleted value back: see the measure `zombies`"},
 		{Name: "repair", Value: param.Choice(&o.Repair, "off async blocking blocking-all", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking, protocol.RepairBlockingAll), Default: "async", Idle: o.alone,
-			Doc: "read repair; `async`: a read compares all replicas in the background and updates the stale ones; `blocking`: as in " +
+			Doc: "read repair; `async`: a read compares all replicas (at a `local-` level, those at its site) in the background and updates the stale ones; `blocking`: as in " +
 				"Cassandra 4, a read queries only as many replicas as its consistency level needs, nearest first, and updates them before it responds, " +
 				"so a read at level `one` repairs nothing; `blocking-all`: like `async`, but the replicas that counted towards the level are updated " +
 				"before the read responds"},
@@ -94,8 +94,8 @@ func (o *options) Params() []param.Param {
 				"recent read latencies, or a fixed time. With `off`, reads that go to a failed replica fail until the coordinator marks it as down. " +
 				"Default: p99, as in Cassandra"},
 		{Name: "anti-entropy", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Idle: o.alone, Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
-		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica " +
-			"before it marks the replica as down; keep it above the round-trip time"},
+		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica. " +
+			"A request fails if too few respond in time, and a replica that sent nothing meanwhile is marked as down; keep it above the round-trip time"},
 		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine probes the replicas that " +
 			"it has marked as down, delivers its hints and purges expired tombstones"},
 		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",

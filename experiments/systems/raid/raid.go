@@ -26,7 +26,7 @@ func Kind() *experiments.System {
 			"Reed–Solomon code. Use it to compare RAID levels by throughput, rebuild time and probability of data loss.\n\n" +
 			"With `fidelity: bytes`, the array stores real data on simulated disks, with checksums, spares and rebuilds, and serves block " +
 			"reads and writes. With `fidelity: counters`, it only tracks which disks have failed, and simulates years in microseconds. " +
-			"If the fault specifies a repair time, both modes produce the same disk failures and data losses.\n\n" +
+			"If a `fail` fault specifies a repair time, and there is no workload and no `unreadable`, both modes produce the same disk failures and data losses.\n\n" +
 			"Disks may have any size. With `fidelity: bytes` and disks larger than 64 MiB, rebuilds and scrubs " +
 			"use bulk transfers for regions that were never written, which keeps the disks busy but needs no memory. All other data is copied one chunk at a time, which is slower.",
 		Verbs:       register.Verbs,
@@ -49,7 +49,7 @@ var (
 			"or the array loses data. A disk failure that itself causes data loss starts no repair event"}
 	loss = &nodes.Event{Name: "loss", Unit: "lost bytes", Fatal: true,
 		Doc: "data was lost, because too many disks had failed or because of a latent sector error; the amount is in bytes"}
-	defect = &nodes.Event{Name: "defect", Doc: "data was lost because of a latent sector error; a rebuild could not read a sector that it needed"}
+	defect = &nodes.Event{Name: "defect", Doc: "data was lost, because a rebuild, a scrub or a read met a bad sector that redundancy could not restore"}
 )
 
 // options are the parameters of an array.
@@ -80,11 +80,11 @@ func (o *options) Params() []param.Param {
 			Doc: "number of parity chunks per stripe, for `level: rs` only. The array survives that many disk failures; default: 2"},
 		{Name: "copies", Value: param.Int(&o.Copies, 2, 255), Doc: "number of disks that hold each chunk, for `level: 10` only; default: 2"},
 		{Name: "spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
-			Doc: "number of hot spares. A spare replaces a failed disk, and the rebuild starts immediately. If the fault specifies " +
+			Doc: "number of hot spares. A spare replaces a failed disk, and the rebuild starts immediately. If a `fail` fault specifies " +
 				"a repair time, that time includes the rebuild, so a spare only saves the wait for the delivery of a new disk"},
 		{Name: "fidelity", Value: param.Choice(&o.counters, "bytes counters", false, true), Default: "bytes",
 			Doc: "how much detail is simulated. `bytes`: store real data and serve workloads; a failed disk is missing until its repair time has " +
-				"passed, and is then rebuilt. `counters`: only track which disks have failed, which is fast enough to simulate years many times over"},
+				"passed; only then is its written data copied to the new disk. `counters`: only track which disks have failed, which is fast enough to simulate years many times over"},
 		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "number of identical arrays, for `fidelity: counters` only"},
 		{Name: "chunk", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used"},
 		{Name: "capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},

@@ -55,12 +55,13 @@ func (o *options) balancingParams() []param.Param {
 			Doc: "where the load balancers run; " +
 				"each-site: every site with machines of the service has a balancer on a separate machine, and callers use the nearest one that responds; " +
 				"a site's name: only that site has a balancer; caller: each caller does its own load balancing and health checks, as in a service mesh; " +
-				"default: each-site, if there are several machines"},
+				"default: each-site, if there are several machines, or with `deploy`, `autoscale` or `forward`"},
 		{Name: "balancers", Value: param.Int(&o.balancersPerSite, 1, 9),
 			Doc: "number of load balancers at each site that has any. Callers spread their users across these balancers, and avoid a balancer that does not respond; default: 1"},
 		{Name: "cross-site", Value: param.Choice(&o.reach, "true false", allSites, ownSite),
 			Doc: "whether a load balancer sends requests to machines at other sites; true: it uses the machines of all sites; " +
-				"false: it uses only those at its own site, and callers switch to another site only while none of those is in rotation; " +
+				"false: it uses only those at its own site. Callers leave a site that refuses connections at once, but one whose machines " +
+				"do not respond only when `check` or `eject` has removed them all; " +
 				"default: true, except between sites for which `prefer` or `route: dns` handles failover"},
 		{Name: "balance", Value: param.Word(&o.balance, "round-robin", "random", "least-connections", "ip-hash", "two-choices", "two-choices-with-replacement"), Default: "round-robin",
 			Doc: "the load balancing algorithm; two-choices: pick two machines at random, and use the one with fewer requests in progress; " +
@@ -143,7 +144,7 @@ func (c *check) Params() []param.Param {
 			Doc: "true: the balancer notices late that a probe has timed out, as HAProxy 2.6 does. " +
 				"The effective timeout is the shorter of `interval` and `forward.connect-timeout`, minus a random time of up to `interval` / `machines`, but never less than `timeout`; " +
 				"default: false"},
-		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "number of consecutive failed probes after which a machine is taken out of rotation"},
+		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "number of consecutive failed probes after which a machine is taken out of rotation; one that fails its very first probe is taken out at once"},
 		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: c.errorsAreAlike,
 			Doc: "true: a single error response to a probe, such as a 503, takes the machine out of rotation. `fall` then counts only timeouts and refused connections; default: false"},
 		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "number of consecutive successful probes after which a machine is put back into rotation"},

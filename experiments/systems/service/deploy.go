@@ -20,8 +20,9 @@ type operations struct {
 func (o *options) operating() []param.Param {
 	return []param.Param{
 		{Name: "redispatch", Value: param.Maybe(&o.redispatch, param.Bool), Idle: param.Unless(func() bool { return o.Machines() > 1 || o.deployed() }, "there is one machine"),
-			Doc: "whether the load balancer retries on another machine when a machine refuses a request, or drops the connection during a read; true: it does, like nginx; " +
-				"false: the request fails, as with kube-proxy. If `forward` is set, this key only decides which machine gets the retries; " +
+			Doc: "whether the load balancer retries on another machine when a machine refuses the connection, or drops it during a read; true: it does, like nginx; " +
+				"false: the request fails, as with kube-proxy. Error responses, such as for a full queue, are retried only with `forward.retry-on`. " +
+				"If `forward` is set, this key only decides which machine gets the retries; " +
 				"default: true, but false with `deploy` or `autoscale`"},
 		{Name: "deploy", Value: param.MaybeGroup(&o.deploy, "start"),
 			Doc: "run the service as a Kubernetes Deployment, with `machines` as the number of pods. " +
@@ -124,7 +125,7 @@ type canary struct {
 func (c *canary) Params() []param.Param {
 	return []param.Param{
 		{Name: "for", Value: param.Duration(&c.For, time.Second, param.Day), Default: "5m", Doc: "how long the canary pods are observed once they are available. " +
-			"If they have served too few requests for an analysis (`rollback.requests`), observation continues until `progress-deadline` rolls the version back"},
+			"If they have served too few requests for an analysis (`rollback.requests`), observation continues until they have, or until `progress-deadline` rolls the version back"},
 		{Name: "pods", Value: quota(&c.Pods), Default: "1", Idle: param.Unless(func() bool { return !c.alone }, "there is one pod"),
 			Doc: "number of canary pods. They replace pods of the old version. A percentage is rounded up"},
 	}
@@ -134,7 +135,7 @@ type rollback struct{ deployment.Rollback }
 
 func (r *rollback) Params() []param.Param {
 	return []param.Param{
-		{Name: "errors", Value: param.Share(&r.Errors), Default: "5%", Doc: "roll back if more than this share of the new version's requests fail, whatever the cause"},
+		{Name: "errors", Value: param.Share(&r.Errors), Default: "5%", Doc: "roll back if the new pods answer more than this share of their requests with a server error, even one caused by a dependency"},
 		{Name: "latency", Value: param.Duration(&r.Latency, time.Millisecond, param.Day), Doc: "requests that take longer than this count as slow. It must be a bucket boundary of the latency histogram, such as 100ms or 250ms; default: latency is not checked"},
 		{Name: "slow", Value: param.Share(&r.Slow), Default: "1%", Doc: "roll back if more than this share of the new version's requests take longer than `latency`", Idle: param.Unless(func() bool { return r.Latency > 0 }, "latency is not set")},
 		{Name: "restarts", Value: param.Int(&r.Restarts, 1, 1_000_000), Default: "2", Doc: "roll back once the new version's processes have exited this many times, summed over all pods"},

@@ -62,7 +62,7 @@ func (o *options) working() []param.Param {
 			Doc: "maximum number of queued requests per machine, beyond which requests are rejected; default: no limit"},
 		{Name: "order", Value: param.Choice(&o.LastFirst, "fifo lifo", false, true), Default: "fifo",
 			Doc: "the order in which queued requests are served; fifo: oldest first; lifo: newest first. " +
-				"Under sustained overload, `lifo` still serves some requests within their deadline, while `fifo` serves none"},
+				"Under sustained overload with an unbounded queue, `lifo` still serves some requests within their deadline, while `fifo` serves none"},
 		{Name: "service", Value: param.Times(&o.Service), Doc: "service time: how long a machine takes to process a request; default: no time"},
 		{Name: "service-after", Value: param.Times(&o.After), Doc: "processing time after a request's downstream calls have succeeded, for example to render a page. Unless `threads` is set, the request queues for a core again; default: no time"},
 		{Name: "errors", Value: param.Share(&o.Errors), Default: "0%", Doc: "share of requests that fail after the service time"},
@@ -82,7 +82,7 @@ func (o *options) working() []param.Param {
 				"default: all requests are handled alike"},
 		{Name: "missing-calls", Value: param.Names(&o.missingCalls),
 			Doc: "dependencies that the real service may have but the scenario does not model, such as `[DB_HOST]`. `nines import` fills in this list. " +
-				"It does not affect the simulation, but while it has entries, `spof`, `year`, `review` and `find` never report that the design passes; default: none"},
+				"It does not affect the simulation, but while it has entries, the commands `spof`, `year`, `review` and `find` never report that the design passes; default: none"},
 	}
 }
 

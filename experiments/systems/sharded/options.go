@@ -61,7 +61,7 @@ func (o *options) Params() []param.Param {
 			Doc: "number of keys, numbered from 0. With `by: range` they are divided among the shards, and any higher keys " +
 				"go to the last shard. An `audit` transaction reads all of them; default: as many as the workloads use"},
 		{Name: "isolation", Value: param.Choice(&o.Isolation, "read-committed snapshot serializable", protocol.ReadCommitted, protocol.Snapshot, protocol.Serializable), Default: "serializable", Idle: transacts,
-			Doc: "the isolation level. `read-committed`: each statement sees the latest committed data; `snapshot`: all statements see the " +
+			Doc: "the isolation level of transactions; standalone reads and writes ignore it. `read-committed`: each statement sees the latest committed data; `snapshot`: all statements see the " +
 				"data as of the start of the transaction, which aborts if it writes a key that another transaction has written since; " +
 				"`serializable`: a transaction that writes also aborts if data that it read has changed. At every level, a write locks its key until the transaction ends"},
 		{Name: "balance", Value: param.Int(&o.Balance, 0, 1e12), Default: "100", Idle: transacts,

@@ -26,7 +26,7 @@ func Kind() *experiments.System {
 			"Each shard and each coordinator is one machine or a Raft group. " +
 			"A client sends its transaction to any coordinator, which runs the statements. Two-phase " +
 			"commit uses presumed abort, and a single-shard transaction commits in one phase. " +
-			"An aborted transaction counts as a failed request, and runs again only if the caller retries. A standalone read or write is never aborted by a conflict.\n\n" +
+			"An aborted transaction counts as a failed request, and runs again only if the caller retries. A standalone read or write waits out a conflict, and aborts only if that wait times out.\n\n" +
 			"Faults can target a shard (`db.shard2`), its leader (`db.shard2.leader`) or one replica (`db.shard2.1`), and likewise a coordinator (`db.coordinator1`).",
 		Differences: differences(),
 		Verbs:       protocol.Verbs,

@@ -85,8 +85,8 @@ type Options struct {
 
 // Events that members report.
 var (
-	Compacted = &nodes.Event{Name: "snapshot", Unit: "snapshots", Frequent: true, Doc: "members replaced old entries of their logs by a snapshot"}
-	Installed = &nodes.Event{Name: "snapshot-installed", Noun: "snapshot transfer", Doc: "a member was so far behind that it got the leader's snapshot"}
+	Compacted = &nodes.Event{Name: "snapshot", Unit: "snapshots", Frequent: true, Doc: "replicas replaced old entries of their logs by a snapshot"}
+	Installed = &nodes.Event{Name: "snapshot-installed", Noun: "snapshot transfer", Doc: "a replica was so far behind that it got the leader's snapshot"}
 )
 
 // Member runs a core and a state machine on one machine. It is a nodes.Protocol.

@@ -28,7 +28,7 @@ var Serve = &ask.Verb{Name: "serve", Noun: "request for KEY", Does: "asks for KE
 var (
 	Holding     = &nodes.Event{Name: "holding", Noun: "turn with the lock", Doc: "a worker believes that it holds the lock or is the leader"}
 	Updated     = &nodes.Event{Name: "job-done", Unit: "finished jobs", Frequent: true, Doc: "the storage accepted the writes of jobs"}
-	Overwritten = &nodes.Event{Name: "lost-update", Noun: "stale write", Unit: "lost updates", Doc: "the storage accepted a write that was based on an old read; the amount is how many updates came in between"}
+	Overwritten = &nodes.Event{Name: "lost-update", Noun: "stale write", Unit: "lost updates", Doc: "the storage accepted a write that was based on an old read; the measure `amount` counts the updates that came in between"}
 	Fenced      = &nodes.Event{Name: "fenced", Noun: "fenced request", Doc: "the storage refused a worker, because it had seen a higher fencing token"}
 	Viewed      = &nodes.Event{Name: "new-view", Unit: "new member lists", Frequent: true, Doc: "workers got new lists of the members of their group"}
 	Missed      = &nodes.Event{Name: "missed-change", Noun: "missed change", Doc: "a worker read a change of its group that its watch had not announced"}

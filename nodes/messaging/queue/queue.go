@@ -29,7 +29,7 @@ var (
 	Redelivered  = &nodes.Event{Name: "redelivered", Unit: "redeliveries", Frequent: true, Doc: "messages were delivered again because nobody had acknowledged them"}
 	DeadLettered = &nodes.Event{Name: "dead-lettered", Unit: "dead letters", Frequent: true, Doc: "messages were moved to the dead-letter queue after too many deliveries"}
 	Dropped      = &nodes.Event{Name: "dropped", Unit: "dropped messages", Frequent: true, Doc: "messages were deleted after too many deliveries"}
-	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries failed because their worker was down or unreachable"}
+	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries failed because the queue detected that their worker was down or unreachable (see `worker-timeout`); an expired visibility timeout does not count"}
 	expired      = &nodes.Event{Name: "aged-out", Unit: "expired messages", Frequent: true, Doc: "messages were deleted because they were older than the retention period"}
 
 	// Events lists them. A group also tells of Elected, and of the snapshots of package host.

@@ -13,5 +13,5 @@ var (
 	TooFarBehind = &nodes.Event{Name: "too-far-behind", Noun: "refused promotion", Doc: "a standby is not promoted, because its replication lag exceeds failover-lag"}
 	BackupReads  = &nodes.Event{Name: "backup-reads", Noun: "first read at a standby", Doc: "a standby serves its first read; not reported for reads of committed data with `reads: any`"}
 	FellBack     = &nodes.Event{Name: "fell-back", Noun: "period without standbys", Doc: "the primary falls back to asynchronous replication until its standbys have caught up"}
-	Diverged     = &nodes.Event{Name: "diverged", Noun: "log rollback", Unit: "dropped writes", Doc: "a machine drops writes that the primary's log does not have; the amount is their number"}
+	Diverged     = &nodes.Event{Name: "diverged", Noun: "log rollback", Unit: "dropped writes", Doc: "a machine drops writes that the primary's log does not have; the measure `amount` counts them"}
 )

@@ -52,7 +52,7 @@ multi:
     replicas: "number of primaries, such as 3, or {A: 2, B: 1} by site"
     data: "data type: `lww` (last write wins), or a CRDT such as `or-set`"
     send: "replicate only changes (`delta`) or the whole `state`"
-    anti-entropy: "how often a primary sends its state to the others"
+    anti-entropy: "how often a primary resends changes or its state"
   example: |
     sites: {A: 1, B: 1}
     systems: {db: {kind: multi, data: lww}}

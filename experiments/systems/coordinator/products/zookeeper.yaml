@@ -39,4 +39,4 @@ differences:
     text: Without a leader, requests fail with ConnectionLoss. In the model the client retries until its deadline, as Curator does.
   - {text: "ZooKeeper orders writes with Zab. The model uses Raft with ZooKeeper's timeouts."}
   - {text: "A client can close its session to release its locks. In the model sessions only expire, and workloads have no sessions."}
-  - {text: "Observers, the read-only mode, transactions and reconfiguration are not modelled."}
+  - {text: "Observers, the read-only mode and transactions are not modelled. Membership changes (join, leave) work as in Raft."}
