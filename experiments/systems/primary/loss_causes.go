@@ -94,7 +94,7 @@ func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
 	hasOtherCause := func(restore int) bool {
 		r := &left.repairs[restore]
 		mayHaveErased := func(p *experiments.Episode) bool {
-			return isOther(p) && !p.Missed && r.struck <= p.From && p.From <= r.from
+			return isOther(p) && !p.Missed && r.mayFollow(p.From) && p.From <= r.from
 		}
 		sharesLoss := func(b lostBranch) bool {
 			return slices.Contains(b.restores, restore) && slices.ContainsFunc(b.suspects, isOther)

@@ -71,7 +71,7 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 		repairs := left.repairsOf(at)
 		for _, i := range repairs {
 			if r := &left.repairs[i]; !counted[i] {
-				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(max(at.From, r.erased)), Ended: r.to != sim.Never})
+				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(max(at.From, r.struck)), Ended: r.to != sim.Never})
 				counted[i] = true
 			}
 		}
@@ -84,15 +84,22 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 	return q
 }
 
-// repairsOf returns the indexes of the periods with missing data that are not over at a strike, and
-// begin before the next one, and not by a later fault. A memory leak can cause several.
+// repairsOf returns the indexes of the periods with missing data that a strike may have caused or
+// prolonged. A memory leak can cause several.
 func (a *account) repairsOf(at measures.Strike) (indexes []int) {
-	for i, r := range a.repairs {
-		if r.to > at.From && r.from <= at.Next && r.struck <= at.From {
+	for i := range a.repairs {
+		r := &a.repairs[i]
+		isLeftToNextStrike := r.erased == 0 && r.from > at.Next // nothing shows that the data went before that
+		if r.mayFollow(at.From) && at.From < r.to && !isLeftToNextStrike {
 			indexes = append(indexes, i)
 		}
 	}
 	return indexes
+}
+
+// mayFollow tells whether a fault that began at some time was not too early to cause the damage.
+func (r *repair) mayFollow(began sim.Time) bool {
+	return r.struck <= began || slices.Contains(r.leaks, began)
 }
 
 func holds(parts map[protocol.Part]bool, op *history.Op) bool {

@@ -28,13 +28,16 @@ type restores struct {
 	soundAt sim.Time                // when it was last seen so
 	emptied sim.Time                // when a store without copies first began again with no data; 0: never
 	repairs []repair
+
+	erasures erasures
 }
 
 // repair is one period with missing data.
 type repair struct {
 	from, to sim.Time               // to is sim.Never until the data is back
-	struck   sim.Time               // by the deletion, or by the fault that erased the data
-	erased   sim.Time               // when the data went, which is later for a leak; 0 if unknown
+	struck   sim.Time               // when the deletion came, or the first copy of the data went; 0 if unknown
+	erased   sim.Time               // the same for the last copy
+	leaks    []sim.Time             // when those began that were in effect at struck
 	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
@@ -107,6 +110,7 @@ func (s *store) lookForDamage() {
 	}
 	if m != nil && m.Leader() && !m.Damaged() {
 		s.sound, s.soundAt = m, now
+		s.noteRefills()
 	}
 }
 
@@ -117,41 +121,16 @@ func (s *store) newRepair(m *protocol.Member) repair {
 		r.erased = s.deleted
 		return r
 	}
+	r.struck, r.before = max(r.struck, s.erasures.first), s.holdings(s.sound)
+	if s.erasures.last >= s.soundAt {
+		r.erased = s.erasures.last
+	}
 	for _, p := range s.World.Episodes {
-		if !s.erasesReplica(p) {
-			continue
-		}
-		r.struck = max(r.struck, p.From)
-		if killsLater(p) && p.To >= s.soundAt {
-			r.erased = max(r.struck, s.soundUntil())
-		}
-		if p.From >= s.soundAt { // later ones may have found nothing left to erase
-			r.erased = max(r.erased, r.struck)
-			break
+		if killsLater(p) && p.From < r.struck && r.struck <= p.To {
+			r.leaks = append(r.leaks, p.From)
 		}
 	}
-	r.before = s.holdings(s.sound)
 	return r
-}
-
-// soundUntil returns when the last primary that lacked nothing stopped.
-func (s *store) soundUntil() sim.Time {
-	for _, reign := range s.reigns {
-		if reign.From <= s.soundAt && s.soundAt <= reign.To {
-			return min(reign.To, s.World.Engine.Now())
-		}
-	}
-	return s.soundAt
-}
-
-// erasesReplica tells whether an episode destroys all the data of a replica.
-func (s *store) erasesReplica(p *experiments.Episode) bool {
-	kinds := []string{"amnesia"}
-	if s.options.Persistence == protocol.Volatile {
-		kinds = append(kinds, "crash", "kill", "leak")
-	}
-	isHit := func(id nodes.ID) bool { return p.Group(id) > 0 }
-	return p.As != nil && slices.Contains(kinds, p.As.Kind.Name) && slices.ContainsFunc(s.All, isHit)
 }
 
 // holdings returns the writes that a member has, if a measure may ask for them.

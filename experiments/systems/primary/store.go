@@ -74,6 +74,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	w.Cluster.Watch(s.watch)
 	s.addCopies()
 	s.forgetRepairs()
+	s.watchDisks()
 	if shared.Audits(w.Scenario, name) {
 		s.audit = protocol.Audit(w.Cluster, s.voters, s.options)
 	}
@@ -148,7 +149,9 @@ func (s *store) watch(i nodes.Incident) {
 	if isSuspected := id == s.promoted && len(s.mistakes) > 0; isSuspected {
 		s.terms.challenge(i.At)
 	}
-	s.terms.watch(i)
+	if s.terms.watch(i); crashed {
+		s.noteCrash(id)
+	}
 	if o := s.mistakes[id]; o != nil && crashed {
 		s.World.Cut(o)
 		delete(s.mistakes, id)
