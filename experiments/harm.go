@@ -83,9 +83,9 @@ func (r *Repair) Params() []param.Param {
 		{Name: "time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
 		{Name: "discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
-				"tolerates m failed disks, serial repair makes data loss about m! times as likely, which costs log10(m!) nines of durability"},
+				"tolerates m failed disks, serial repair makes data loss about m! times as likely if repair times are exponential. With a fixed repair time, it makes little difference"},
 		{Name: "delivery", Value: param.Times(&r.Delivery),
-			Doc: "how long a new spare takes to arrive after a failure; default: a spare is always there"},
+			Doc: "how long a new spare takes to arrive after a failure; default: no wait if `time` is set; otherwise no disk is delivered"},
 	}
 }
 

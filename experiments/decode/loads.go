@@ -63,13 +63,14 @@ func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
 		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if they call a service behind DNS or on shared nodes"},
-		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site; false: they fail over to any other machine"},
+		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if it isolates one group and they call a service behind DNS or on shared nodes"},
+		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site, and do not fail over, even within it; false: they fail over to any other machine"},
 		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
 		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},
 		{Name: "script", Value: param.Custom("list", g.script), Doc: "a list of operations, sent one after another; see `script`"},
 		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},
-		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine before it also sends the request to another; the first response is used; default: a third of the time left until the deadline",
+		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine of a store before it also sends a read to another; the first response is used. " +
+			"Writes, and requests to a service, are not sent again; default: a third of the timeout or deadline, or half with two machines",
 			Idle: param.Unless(func() bool { return !l.Pinned || l.Policies.Backup != "" }, "pinned clients never try a second machine")},
 		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for a response; a later response does not count as a success"},
 		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "the time limit for completing all work of an operation, including asynchronous work in queues, logs and sagas; it counts from when the operation is sent. An operation that takes longer does not count as `fulfilled`; default: no limit"},

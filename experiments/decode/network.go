@@ -129,10 +129,10 @@ func (d *decoder) linkTable(l *network.Link) []param.Param {
 		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "per link: share of messages that arrive twice"},
 		{Name: "reorder", Value: param.Share(&l.Reorder), Doc: "per link: share of messages that are delayed by `reorder-delay`, so that others overtake them"},
 		{Name: "reorder-delay", Value: param.Times(&l.ReorderDelay), Doc: "per link: the extra delay of reordered messages"},
-		{Name: "corrupt", Value: param.Share(&l.Corrupt), Doc: "per link: share of messages that arrive damaged, with flipped bits"},
-		{Name: "bandwidth", Value: param.Bandwidth(&l.BytesPerSecond), Doc: "per link: the highest data rate; default: no limit"},
+		{Name: "corrupt", Value: param.Share(&l.Corrupt), Doc: "per link: share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
+		{Name: "bandwidth", Value: param.Bandwidth(&l.BytesPerSecond), Doc: "per link: the highest data rate from one machine to another, which does not limit the total between two sites; default: no limit"},
 		{Name: "queue", Value: param.Size(&l.QueueBytes), Doc: "per link: how many bytes may wait while the link is busy; default: no limit"},
-		{Name: "session", Value: param.Bool(&l.Session), Doc: "per link: messages are never lost and stay in order, as with TCP"},
+		{Name: "session", Value: param.Bool(&l.Session), Doc: "per link: lost messages are retransmitted up to 15 times, and messages stay in order, as with TCP"},
 		{Name: "retransmit", Value: param.Duration(&l.Retransmit), Doc: "per link, with `session: true`: the time until the first retransmission of a lost message"},
 	}
 }

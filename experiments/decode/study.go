@@ -29,7 +29,7 @@ func (s *draft) Params() []param.Param {
 	return []param.Param{
 		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "alternatives to compare, each a named set of changes to the scenario: {b: {faults.cut.for: 0s}}"},
 		{Name: "axes", Value: param.Node(&s.axes, "map"), Doc: "the parameters to sweep, each a key path with a list of values: {faults.cut.for: [0s, 20s]}"},
-		{Name: "replications", Value: param.Node(&s.replications, "whole number").As(param.FormNumber), Doc: "the number of runs for each configuration, each with different random draws; default: " + fmt.Sprint(replicationsDefault)},
+		{Name: "replications", Value: param.Node(&s.replications, "whole number").As(param.FormNumber), Doc: "the number of runs for each configuration, each with different random draws; default: " + fmt.Sprint(replicationsDefault) + ", or 1 with `run: steady`"},
 		{Name: "seed", Value: param.Node(&s.seed, "whole number").As(param.FormNumber), Doc: "the random seed for nines run and nines sweep, unless --seed is given; default: 1"},
 		{Name: "primary", Value: param.Node(&s.primary, "measure"), Doc: "the main measure by which variants are compared; choose it before you look at the results"},
 		{Name: "precision", Value: param.Node(&s.precision, "map"), Doc: "add runs until the confidence interval of the primary measure is narrow enough: {half-width: 1%, at-most: 200}"},

@@ -35,7 +35,7 @@ const (
 // Params returns the keys under measure; warmup and batches belong to steady
 // runs.
 func (w *window) Params() []param.Param {
-	to := param.Param{Name: "to", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured; default with `run: steady`: " + steadyDefault}
+	to := param.Param{Name: "to", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured. Required, except with `run: steady`, where the default is " + steadyDefault}
 	if w.steady {
 		to.Needed, to.Default = false, steadyDefault
 	}

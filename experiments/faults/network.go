@@ -33,7 +33,7 @@ func partitions() []*experiments.FaultKind {
 		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
 			"A network partition: the groups cannot reach each other. Machines in the same group still can. If you "+
 				"name only one group, it is isolated from all other machines. A workload that has no site still reaches "+
-				"both sides, unless it calls a service behind DNS or on shared Kubernetes nodes."),
+				"both sides, unless you name only one group and it calls a service behind DNS or on shared Kubernetes nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
 			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach no machine outside it."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",
@@ -122,7 +122,7 @@ func describe(e network.Effect) string {
 func degrade() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "degrade", Groups: true, Passable: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, all its links to the outside are degraded",
+		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, its links to all other machines and to workloads that have a site are degraded",
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
 		Doc:     "The links between the groups become slow or unreliable, in both directions. The parameters say how. This is a grey failure: the network is degraded without being down.",
 		New:     func() param.Grouped { return new(degradation) },
@@ -144,11 +144,11 @@ func (d *degradation) Params() []param.Param {
 	return []param.Param{
 		{Name: "latency", Value: param.Number(&d.Latency, 1e-3, 1e6), Doc: "the latency is multiplied by this"},
 		{Name: "delay", Value: param.Times(&d.Delay), Doc: "extra latency, drawn for each message"},
-		{Name: "bandwidth", Value: param.Number(&d.Bandwidth, 1e-6, 1e6), Doc: "the bandwidth is multiplied by this, on links that have a bandwidth"},
+		{Name: "bandwidth", Value: param.Number(&d.Bandwidth, 1e-6, 1e6), Doc: "the bandwidth is multiplied by this; bulk transfers are slowed on all links, and messages only on links that have a bandwidth"},
 		{Name: "loss", Value: d.share(0, &d.Loss), Doc: "share of messages that are lost, in addition to what the link loses anyway"},
 		{Name: "duplicate", Value: d.share(1, &d.Duplicate), Doc: "share of messages that arrive twice"},
 		{Name: "reorder", Value: d.share(2, &d.Reorder), Doc: "share of messages that are delayed, so that others overtake them; the link's `reorder-delay` sets the delay"},
-		{Name: "corrupt", Value: d.share(3, &d.Corrupt), Doc: "share of messages that arrive damaged, with flipped bits"},
+		{Name: "corrupt", Value: d.share(3, &d.Corrupt), Doc: "share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
 	}
 }
 

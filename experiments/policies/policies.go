@@ -305,7 +305,7 @@ func (b *breakers) ofResilience4j() []param.Param {
 		{Name: "window", Value: param.Int(&r.WindowCalls, 1, windowMax), Doc: "resilience4j only: the size of the sliding window, in calls; default: 100",
 			Idle: param.Unless(func() bool { return r.WindowSeconds == 0 || r.WindowCalls == 100 }, "`window-seconds` overrides it")},
 		{Name: "window-seconds", Value: param.Int(&r.WindowSeconds, 1, windowMax), Doc: "resilience4j only: the size of a time-based sliding window, in seconds; replaces `window`"},
-		{Name: "minimum-calls", Value: param.Int(&r.MinimumCalls, 1, windowMax), Doc: "resilience4j only: how many calls the window must contain before the breaker can open; default: 100",
+		{Name: "minimum-calls", Value: param.Int(&r.MinimumCalls, 1, windowMax), Doc: "resilience4j only: how many calls the window must contain before the breaker can open, at most a count-based `window`; default: 100",
 			Idle: param.Unless(func() bool {
 				return r.WindowSeconds > 0 || r.MinimumCalls <= cmp.Or(r.WindowCalls, 100) || r.MinimumCalls == 100
 			},

@@ -27,7 +27,7 @@ func (o *options) dispatchParam() param.Param {
 			"Messages go to the consumers in turn, bypassing any load balancer, and skipping consumers that are full or down; " +
 			"balanced: messages go through the service's load balancer, as with a push subscription, so a failed machine can use up the whole prefetch limit; " +
 			"auto: behaves like `direct`, but messages travel through the balancer until the first moment at which the two modes would differ. " +
-			"With `count-refusals`, or a single machine without a balancer, it behaves like `balanced`; default: auto",
+			"With `count-refusals`, or a single machine without a balancer or `prefetch-per-machine`, it behaves like `balanced`; default: auto",
 	}
 }
 
