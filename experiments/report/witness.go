@@ -30,11 +30,12 @@ type evidence struct {
 // of each rule and variant.
 func (a *answer) counterexamples() {
 	found := a.found()
-	if !a.style.Verbose && len(found) > 0 {
-		found = []evidence{slices.MaxFunc(found, evidence.compare)}
-	}
-	for _, e := range found {
-		a.story(e)
+	if a.style.Verbose {
+		for _, e := range found {
+			a.story(e, nil)
+		}
+	} else if len(found) > 0 {
+		a.story(slices.MaxFunc(found, evidence.compare), found)
 	}
 	for i, reason := range append(Reasons(a.result), reasons(a.result, experiments.Undecided)...) {
 		if a.style.Verbose || i == 0 && len(found) == 0 {
@@ -127,14 +128,26 @@ func (e evidence) telling() int {
 // total needs all increments before it, and these may be hundreds.
 const storyMax = 8
 
-// story tells a counterexample, a line an operation.
-func (a *answer) story(e evidence) {
-	a.gap()
-	what := e.expression.Text + " is violated"
-	if name := e.variant.Name(); name != "" {
-		what = fmt.Sprintf("Variant %q violates %s", name, e.expression.Text)
+// storyHeading introduces a counterexample. If the line has room, it names another variant that violates
+// the same rule, so that the example is not taken for the only violation.
+func (a *answer) storyHeading(e evidence, untold []evidence) string {
+	name, rule := e.variant.Name(), e.expression.Text
+	if name == "" {
+		return fmt.Sprintf("%s is violated, for example in run %d:", rule, e.run.Replication)
 	}
-	a.say("%s, for example in run %d:", what, e.run.Replication)
+	for _, other := range untold {
+		heading := fmt.Sprintf("Like %q, variant %q violates %s, as in run %d:", other.variant.Name(), name, rule, e.run.Replication)
+		if other.variant != e.variant && other.expression.Text == rule && len(heading) <= a.style.Columns() {
+			return heading
+		}
+	}
+	return fmt.Sprintf("Variant %q violates %s, for example in run %d:", name, rule, e.run.Replication)
+}
+
+// story tells a counterexample, a line an operation. untold are those for which there is no room.
+func (a *answer) story(e evidence, untold []evidence) {
+	a.gap()
+	a.say("%s", a.storyHeading(e, untold))
 	if slices.ContainsFunc(e.Witness, func(op history.Op) bool { return op.Transaction != nil }) {
 		a.transactions(e)
 		return
