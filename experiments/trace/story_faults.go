@@ -133,7 +133,7 @@ func (x *Index) groupName(group []int64) (name string, plural bool) {
 			at++
 		}
 	}
-	if at == len(machines) && at > 1 {
+	if at == len(machines) && at > 1 && site != "" {
 		return fmt.Sprintf("site %q (%s)", site, list(machines)), false
 	}
 	return list(machines), len(machines) > 1
