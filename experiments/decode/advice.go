@@ -34,6 +34,9 @@ func advice(f *experiments.File) caveat.List {
 		}
 		for _, fault := range s.Faults {
 			a.ask("faults."+fault.Name, fault.Harm)
+			if system := containerCrashedBy(s, &fault); system != "" {
+				a.remarks = a.remarks.With(caveat.About(caveat.CrashesHost, fault.Name, system))
+			}
 		}
 		for _, e := range s.Measures {
 			a.event(e)
@@ -73,6 +76,25 @@ func (a *adviser) ask(where string, options param.Grouped) {
 	if advising, ok := options.(experiments.Advising); ok && !a.advised[where] {
 		a.say(where, advising.Advice(a.scenario))
 	}
+}
+
+// containerCrashedBy returns a system that a fault of whole machines names, although it shares a node pool
+// with other systems. Its author probably means the process. Pods are left out, because naming a pod is how
+// a fault finds the node to which it has moved.
+func containerCrashedBy(s *experiments.Scenario, f *experiments.Fault) string {
+	if !f.Kind.Downs || !f.Kind.Machinewide || len(f.Target.Groups) != 1 {
+		return ""
+	}
+	name, _, _ := strings.Cut(f.Target.Groups[0].Name, ".")
+	p := s.System(name)
+	if p == nil || !s.OnPool(p) || p.Scheduled() {
+		return ""
+	}
+	isNeighbour := func(other experiments.Placed) bool { return other.Name != p.Name && other.On == p.On }
+	if !slices.ContainsFunc(s.Systems, isNeighbour) {
+		return ""
+	}
+	return name
 }
 
 // countsBursts warns of a limit that is probably meant for single cases. A thousand of them can be one burst.

@@ -48,11 +48,11 @@ func TestAClusterWhoseMemberIsCorrectedStaysApart(t *testing.T) {
 		redis-master: {image: redis}
 		redis-replica: {image: redis}
 		sentinel: {image: bitnami/redis-sentinel, scale: 3, environment: {MASTER_HOST: redis-master}}`), map[string]string{
-		"systems.web.calls.redis-replica.timeout: 1s":      apart + "systems.web.calls.redis-replica = {do: write, timeout: 1s}",
-		"systems.sentinel.threads: 4":                      apart + "systems.sentinel.calls = {redis-master: {do: write}}",
-		"faults.f: {crash: redis-replica.1, at: 1s}":       apart,
-		"faults.sentinel: {crash: redis-master.1, at: 1s}": joined,
-		"title: With a sentinel":                           joined,
+		"systems.web.calls.redis-replica.timeout: 1s":     apart + "systems.web.calls.redis-replica = {do: write, timeout: 1s}",
+		"systems.sentinel.threads: 4":                     apart + "systems.sentinel.calls = {redis-master: {do: write}}",
+		"faults.f: {kill: redis-replica.1, at: 1s}":       apart,
+		"faults.sentinel: {kill: redis-master.1, at: 1s}": joined,
+		"title: With a sentinel":                          joined,
 	})
 }
 

@@ -127,8 +127,8 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 		names, lists = append(names, r.Variant), append(lists, spofCaveats(r))
 	}
 	all := caveat.Across(names, lists).Given(unanimous(w.All(), spofVerdict))
-	// spof does not use the scenario's measurement window, so drop the caveats about it.
-	w.RankedCaveats = ranked(WithoutWindow(file), all)
+	// spof does not use the scenario's measurement window or faults, so drop the caveats about them.
+	w.RankedCaveats = ranked(WithoutWindow(file).Without(caveat.CrashesHost), all)
 }
 
 // spofVerdict converts a status for ranking caveats: those that could overturn the verdict come first.

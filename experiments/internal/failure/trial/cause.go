@@ -50,7 +50,7 @@ const (
 )
 
 var causeTexts = [...]string{
-	WhyBacklog:        "the time to drain a backlog",
+	WhyBacklog:        "the time to drain a backlog of work or of replication",
 	youngWhy:          "the age of the values in a cache",
 	WhyBurst:          "an overload collapse triggered by a random burst of requests",
 	skewWhy:           "the overload of machines that accumulate long-lived connections",

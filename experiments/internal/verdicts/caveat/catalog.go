@@ -85,6 +85,10 @@ var major = []entry{
 		remedy: "Compare with a run without this fault.",
 	},
 	{
+		code: CrashesHost, direction: Pessimistic,
+		warning: "fault {names} crashes the whole host of \"{1}\", with every process on it; to stop only that process, use kill or pause",
+	},
+	{
 		code: NotPromoted, direction: Pessimistic,
 		text:   "At least once, a standby of {names} was not promoted, because it was more than {1} writes behind.",
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
@@ -224,6 +228,7 @@ var minor = []entry{
 	{code: ScriptsLeftOut, text: "Scripted workloads are ignored: {few-names}."},
 	{code: FloodsLeftOut, direction: Optimistic, text: "Floods are ignored: {few-names}."},
 	{code: ConstantLoad, text: "These workloads are held constant, without surges and at the peak of any load curve: {few-names}."},
+	{code: LostWithHost, direction: Pessimistic, text: "These processes crash with their host, so their impact includes its other processes: {few}."},
 	{code: Managed, direction: Optimistic, text: "Managed services fail only as a whole, and do not count as single points of failure: {few-names}."},
 	{code: NeverFails, direction: Optimistic, text: "No fault can target these systems, so they are assumed never to fail: {few-names}."},
 	{

@@ -154,7 +154,7 @@ func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 // scenario, so it works for every kind of system. If no fault can target some member or load balancer on
 // its own, whyUndecided says so.
 func (s *Study) listLosses(w *experiments.World) (whyUndecided string) {
-	var sites, untargetable, managed []string
+	var sites, untargetable, managed, hosted []string
 	needed := judge.Needed(s.stage) // the workloads' hard dependencies
 	for _, system := range w.Systems {
 		if s.stage.Managed(system.Name) { // a provider's service, which fails only as a whole
@@ -188,6 +188,9 @@ func (s *Study) listLosses(w *experiments.World) (whyUndecided string) {
 					l.Equals = append(l.Equals, w.SelectorOf(n.ID()))
 				}
 			}
+			if chosen.Host() != chosen && s.stage.OnPool(s.stage.System(system.Name)) {
+				hosted = append(hosted, l.Target)
+			}
 			s.losses = append(s.losses, l)
 		}
 		p := s.stage.System(system.Name)
@@ -196,6 +199,7 @@ func (s *Study) listLosses(w *experiments.World) (whyUndecided string) {
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, systemSize: math.MaxInt32})
 		}
 	}
+	s.addCaveat(caveat.LostWithHost, hosted)
 	s.addCaveat(caveat.Managed, managed)
 	s.addCaveat(caveat.NeverFails, untargetable)
 	s.listPlaces(w, sites) // sites and regions
