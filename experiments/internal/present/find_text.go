@@ -52,7 +52,8 @@ func (p *Page) candidatesAndNotes(s *Search) {
 	shown, places := shownGoals(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
 		if e.Mode != nil {
-			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), describeModeWithImpact(*e.Mode)))
+			countsAsyncWork := slices.Contains(places, i) && strings.HasPrefix(r.Goals[i].Text, "fulfilled(")
+			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), describeModeWithImpact(*e.Mode, countsAsyncWork)))
 		} else if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c.Quoted(), e.Risk))
 		}

@@ -158,18 +158,25 @@ func (r *Review) variantsOnScreen(w wording) layout.Table {
 	return t
 }
 
-// largestModes tabulates the failure modes with the most downtime, in no more than most rows.
+// largestModes tabulates the failure modes with the most downtime, in no more than most rows. The heading
+// says so if others that matter are left out.
 func (v yearView) largestModes(most int) layout.Table {
 	t := layout.Table{Columns: []string{v.say("Largest causes"), v.say("Downtime, min/year (95% CI)")}}
+	causes := 0
 	for _, m := range v.year.Modes {
-		matters := m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value
-		if len(t.Rows) < most && matters {
+		if matters := m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value; !matters {
+			continue
+		}
+		if causes++; causes <= most {
 			name := v.Part("mode", m.RiskName) // the fault's name, translated
 			if v.target(m) != "" {
 				name = v.say("{1}: {2}", name, v.target(m))
 			}
 			t.Rows = append(t.Rows, []layout.Cell{{Text: name}, {Text: v.withInterval(v.downtime(clampSmallNegative(m.BadMinutes, v.year.Result)))}})
 		}
+	}
+	if causes > most {
+		t.Columns[0] = v.say("Largest causes ({1} of {2})", strconv.Itoa(most), strconv.Itoa(causes))
 	}
 	return t
 }

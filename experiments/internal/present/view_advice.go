@@ -123,6 +123,8 @@ func (v reviewView) status() string {
 		return v.say("Nothing else in the catalog of remedies helps.")
 	case status == remedy.Exhausted:
 		return v.say("Nothing in the catalog of remedies helps.")
+	case status == remedy.LittleLeft && !hasRemedies && v.year.Goal > 0:
+		return v.say("No remedy was tried, because the estimated downtime is within the error budget.")
 	case status == remedy.LittleLeft && !hasRemedies:
 		return v.say("No remedy was tried, because the simulations showed little downtime.")
 	case status == remedy.NotJudged:

@@ -194,7 +194,7 @@ func (v yearView) singlePoints(sites []string) string {
 	case points == nil:
 		return v.say("The simulated faults showed no single point of failure, but they can miss one. nines spof tests every machine and site.")
 	}
-	return paragraph(v.pointsSentence(points, v.list), v.podOutages())
+	return paragraph(v.pointsSentence(points, v.list), v.say("nines spof may find more."), v.podOutages())
 }
 
 // pointsSentence lists single points of failure in a sentence, or returns "" if there are none.

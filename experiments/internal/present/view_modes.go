@@ -143,6 +143,8 @@ func (v yearView) effect(m year.Mode) (c layout.Cell) {
 		c.Text = v.say("no failed request seen")
 	case !failsUntilRepair(m):
 		c.Text = v.say("{1} of downtime", roughTime(downtimeSecondsEach(m)))
+	case v.original.countsAsyncWork():
+		c.Text = v.say("{1} of the requests fail or are left unfinished for {2}", roughPercent(m.Failing), roughTime(m.Seconds))
 	case m.Failing >= nearlyAll:
 		c.Text = v.say("all requests fail for {1}", roughTime(m.Seconds))
 	default:

@@ -43,7 +43,8 @@ func describeMode(m year.Mode) string {
 // describeModeWithImpact describes a failure mode with its frequency, its duration and the share of requests that
 // fail. A reader should get about the mode's downtime by multiplying these. Where that does not work, as
 // for a failover that ends long before the repair, it gives the downtime per occurrence instead.
-func describeModeWithImpact(m year.Mode) string {
+// With countsAsyncWork, the share includes requests that get a response, but whose work is late or lost.
+func describeModeWithImpact(m year.Mode, countsAsyncWork bool) string {
 	if m.PerYear == 0 {
 		return describeMode(m)
 	}
@@ -51,13 +52,17 @@ func describeModeWithImpact(m year.Mode) string {
 	if roughValue(m.PerYear) == 1 {
 		often = describeMode(m) + ": once a year"
 	}
+	fail := "fail"
+	if countsAsyncWork {
+		fail = "are unfulfilled"
+	}
 	switch {
 	case !failsUntilRepair(m):
 		return fmt.Sprintf("%s, with %s of downtime each time", often, roughTime(downtimeSecondsEach(m)))
 	case m.Failing >= nearlyAll:
-		return fmt.Sprintf("%s, all requests fail for %s", often, roughTime(m.Seconds))
+		return fmt.Sprintf("%s, all requests %s for %s", often, fail, roughTime(m.Seconds))
 	}
-	return fmt.Sprintf("%s, %s%% of requests fail for %s", often, roughPlain(100*m.Failing), roughTime(m.Seconds))
+	return fmt.Sprintf("%s, %s%% of requests %s for %s", often, roughPlain(100*m.Failing), fail, roughTime(m.Seconds))
 }
 
 // nearlyAll is the smallest share that rounds to 100%.
@@ -123,7 +128,7 @@ func topCauseSentences(all []OneYear) []string {
 	switch {
 	case isFarBelowUpperBound(r):
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
-		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), describeModeWithImpact(r.Modes[0]))}
+		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), describeModeWithImpact(r.Modes[0], y.countsAsyncWork()))}
 	case hasRoom && r.Risks[0].BadMinutes.Value > 0: // an old folder, without failure modes
 		return []string{fmt.Sprintf("The top cause of downtime is fault %q.", r.Risks[0].Name)}
 	}

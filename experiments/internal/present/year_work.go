@@ -39,12 +39,15 @@ func (y OneYear) asyncWorkAddsDowntime() bool {
 	return y.Fulfilled != nil && formatEstimate(y.Fulfilled.BadMinutes, limits...) != formatEstimate(y.BadMinutes, limits...)
 }
 
+// countsAsyncWork reports whether the numbers that decide the goal differ from those of the responses alone.
+func (y OneYear) countsAsyncWork() bool { return y.asyncWorkAddsDowntime() && !y.YieldOnly }
+
 // judgedYears returns copies of the variants whose Result holds the numbers that decide the goal, and the
 // unit of those numbers. Where that is completed work, the availability moves to the field responsesOnly.
 func judgedYears(all []OneYear) ([]OneYear, string) {
 	all, unit := slices.Clone(all), downtimeUnit
 	for i, y := range all {
-		if y.asyncWorkAddsDowntime() && !y.YieldOnly {
+		if y.countsAsyncWork() {
 			work := *y.Fulfilled
 			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
 			all[i].Result, all[i].Years = &work, y.FulfilledYears // Years: the variation from year to year
