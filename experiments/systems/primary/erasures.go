@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"nines/experiments"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"
 	"nines/sim"
@@ -15,6 +16,7 @@ type erasures struct {
 
 	// Of the erasures since a primary last had all the data. Erasing an empty replica does not count.
 	first, last sim.Time
+	firstOn     nodes.ID
 }
 
 // watchDisks reports each replica that gets an empty disk.
@@ -45,12 +47,33 @@ func (s *store) noteErasure(id nodes.ID) {
 		return
 	}
 	if e.first < s.soundAt {
-		e.first = now
+		e.first, e.firstOn = now, id
 	}
 	e.empty[id], e.last = true, now
 }
 
-// noteRefills must be called only while a primary has all the data.
+// earlierCauses returns the episodes that may have led to the first erasure, if none began with it: a memory
+// leak, or a pause after which a supervisor kills the process.
+func (e *erasures) earlierCauses(episodes []*experiments.Episode) (causes []*experiments.Episode) {
+	var latest []*experiments.Episode
+	for _, p := range episodes {
+		switch {
+		case p.From > e.first || p.Group(e.firstOn) == 0:
+		case p.From == e.first:
+			return nil
+		case p.To >= e.first:
+			causes = append(causes, p)
+		default:
+			latest = []*experiments.Episode{p}
+		}
+	}
+	if causes == nil {
+		return latest
+	}
+	return causes
+}
+
+// noteRefills must be called only while there is a primary.
 func (s *store) noteRefills() {
 	maps.DeleteFunc(s.erasures.empty, func(id nodes.ID, _ bool) bool {
 		m := s.member(id)

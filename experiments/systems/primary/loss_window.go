@@ -1,7 +1,6 @@
 package primary
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -150,8 +149,7 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 	for _, at := range measures.Strikes(o, args["fault"]) {
 		point := longest[at.From]
 		for _, i := range left.repairsOf(at) {
-			// A strike that finds the data missing already does not prolong the window.
-			if erased, gap := cmp.Or(left.repairs[i].erased, at.From), l.gaps[i]; gap.To > 0 {
+			if erased, gap := left.repairs[i].lostAt(at), l.gaps[i]; gap.To > 0 {
 				point = max(point, max(erased, gap.To).Sub(min(erased, gap.From)))
 			}
 		}

@@ -24,7 +24,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Doc: "The data loss window of a fault, which a recovery point objective (RPO) limits. It is the time from the " +
 				"acknowledgement of the oldest lost write to the fault, or 0s if the fault lost no writes. If the fault occurs several times in a run, " +
 				"the worst occurrence counts. A percentile is taken over the runs. If a restore also discards writes made after the fault, or a network fault cuts off a primary whose later writes are lost, the window " +
-				"extends to the last of those writes. Time in which that primary is paused or down does not count. A `leak` strikes when it kills the process. " +
+				"extends to the last of those writes. Time in which that primary is paused or down does not count. A `leak` strikes when it kills the process. If the replicas lose their data one after another, the window ends with the last. " +
 				"If several faults may have caused a loss, it counts for each of them, and the run says so. " +
 				"A fault that only delays the replication loses nothing by itself: those writes count for the fault that then stops the primary. There is no value if data is still missing at the end of the run: see `restored`."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,

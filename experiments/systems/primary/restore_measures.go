@@ -71,7 +71,7 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 		repairs := left.repairsOf(at)
 		for _, i := range repairs {
 			if r := &left.repairs[i]; !counted[i] {
-				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(max(at.From, r.struck)), Ended: r.to != sim.Never})
+				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(r.countedFrom(at)), Ended: r.to != sim.Never})
 				counted[i] = true
 			}
 		}
@@ -99,7 +99,24 @@ func (a *account) repairsOf(at measures.Strike) (indexes []int) {
 
 // mayFollow tells whether a fault that began at some time was not too early to cause the damage.
 func (r *repair) mayFollow(began sim.Time) bool {
-	return r.struck <= began || slices.Contains(r.leaks, began)
+	return r.struck <= began || slices.ContainsFunc(r.earlier, func(p *experiments.Episode) bool { return p.From == began })
+}
+
+// countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process.
+func (r *repair) countedFrom(at measures.Strike) sim.Time {
+	if slices.ContainsFunc(r.earlier, func(p *experiments.Episode) bool { return p.From == at.From && killsLater(p) }) {
+		return r.struck
+	}
+	return at.From
+}
+
+// lostAt returns when the data loss window of a strike ends, unless later writes are lost too. A strike that
+// finds the data missing already does not prolong it, and neither does a pause before the erasure.
+func (r *repair) lostAt(at measures.Strike) sim.Time {
+	if r.erased == 0 || r.countedFrom(at) < r.struck {
+		return at.From
+	}
+	return r.erased
 }
 
 func holds(parts map[protocol.Part]bool, op *history.Op) bool {

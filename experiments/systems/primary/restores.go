@@ -37,7 +37,7 @@ type repair struct {
 	from, to sim.Time               // to is sim.Never until the data is back
 	struck   sim.Time               // when the deletion came, or the first copy of the data went; 0 if unknown
 	erased   sim.Time               // the same for the last copy
-	leaks    []sim.Time             // when those began that were in effect at struck
+	earlier  []*experiments.Episode // causes that began before struck
 	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
@@ -108,9 +108,11 @@ func (s *store) lookForDamage() {
 			r.log = m.Writes()
 		}
 	}
-	if m != nil && m.Leader() && !m.Damaged() {
+	if m == nil || !m.Leader() {
+		return
+	}
+	if s.noteRefills(); !m.Damaged() {
 		s.sound, s.soundAt = m, now
-		s.noteRefills()
 	}
 }
 
@@ -123,12 +125,7 @@ func (s *store) newRepair(m *protocol.Member) repair {
 	}
 	r.struck, r.before = max(r.struck, s.erasures.first), s.holdings(s.sound)
 	if s.erasures.last >= s.soundAt {
-		r.erased = s.erasures.last
-	}
-	for _, p := range s.World.Episodes {
-		if killsLater(p) && p.From < r.struck && r.struck <= p.To {
-			r.leaks = append(r.leaks, p.From)
-		}
+		r.erased, r.earlier = s.erasures.last, s.erasures.earlierCauses(s.World.Episodes)
 	}
 	return r
 }
