@@ -78,23 +78,35 @@ func (a *adviser) ask(where string, options param.Grouped) {
 	}
 }
 
-// containerCrashedBy returns a system that a fault of whole machines names, although it shares a node pool
-// with other systems. Its author probably means the process. Pods are left out, because naming a pod is how
-// a fault finds the node to which it has moved.
+// containerCrashedBy returns a container that a crash names, or "". Its author probably means the process,
+// but the crash hits the host.
 func containerCrashedBy(s *experiments.Scenario, f *experiments.Fault) string {
-	if !f.Kind.Downs || !f.Kind.Machinewide || len(f.Target.Groups) != 1 {
+	if f.Kind.Name != "crash" {
 		return ""
 	}
-	name, _, _ := strings.Cut(f.Target.Groups[0].Name, ".")
-	p := s.System(name)
-	if p == nil || !s.OnPool(p) || p.Scheduled() {
-		return ""
+	return firstContainer(s, f.Target.Groups)
+}
+
+// firstContainer returns the first named system that shares a node pool with others, or "". Naming a pod, or a
+// leader among several hosts, is the only way to find its host, so these do not count.
+func firstContainer(s *experiments.Scenario, selectors []experiments.Selector) string {
+	for _, one := range selectors {
+		if name := firstContainer(s, one.Any); name != "" {
+			return name
+		}
+		name, role, _ := strings.Cut(one.Name, ".")
+		p := s.System(name)
+		if p == nil || !s.OnPool(p) || p.Scheduled() {
+			continue
+		}
+		pool, _, _ := strings.Cut(p.On, ".")
+		followsLeader := role == "leader" && s.System(pool).Options.Places().Machines() > 1
+		isNeighbour := func(other experiments.Placed) bool { return other.Name != p.Name && other.On == p.On }
+		if !followsLeader && slices.ContainsFunc(s.Systems, isNeighbour) {
+			return name
+		}
 	}
-	isNeighbour := func(other experiments.Placed) bool { return other.Name != p.Name && other.On == p.On }
-	if !slices.ContainsFunc(s.Systems, isNeighbour) {
-		return ""
-	}
-	return name
+	return ""
 }
 
 // countsBursts warns of a limit that is probably meant for single cases. A thousand of them can be one burst.

@@ -188,7 +188,8 @@ func (s *Study) listLosses(w *experiments.World) (whyUndecided string) {
 					l.Equals = append(l.Equals, w.SelectorOf(n.ID()))
 				}
 			}
-			if chosen.Host() != chosen && s.stage.OnPool(s.stage.System(system.Name)) {
+			isNeighbour := func(n *nodes.Node) bool { return n != chosen && n != chosen.Host() }
+			if s.stage.OnPool(s.stage.System(system.Name)) && slices.ContainsFunc(chosen.Tenants(), isNeighbour) {
 				hosted = append(hosted, l.Target)
 			}
 			s.losses = append(s.losses, l)
