@@ -41,10 +41,11 @@ invariant is violated. Then shrink that run to a small counterexample, and write
 it to a scenario file that you can run, edit and keep as a regression test.
 
 Invariants are expectations that must hold under all faults, such as
-linearizable(store) or lost(store) = 0. If the scenario has none, each system is
-checked against the guarantees of its kind. Clients must also be served again
-after the last fault. The exit code is 1 if an invariant was violated, 0 if none
-was, and 3 if too little could be checked. See nines explain hunting.`,
+linearizable(store) or lost(store) = 0 (no acknowledged write is lost). If the
+scenario has none, each system is checked against the guarantees of its kind,
+such as raft. Clients must also be served again after the last fault. The exit
+code is 1 if an invariant was violated, 0 if none was, and 3 if too little could
+be checked. See nines explain hunting.`,
 		Example: `  nines hunt ./mine.yaml
   nines hunt ./mine.yaml --budget 10m -o found
   nines run found/found.yaml`,

@@ -46,7 +46,7 @@ func FigureKinds() []FigureKind {
 		{Name: experiments.FigureFrontier, needs: needPair, keys: []string{"x", "y", "along", "by"}, by: []string{"variant"},
 			Example: "{kind: frontier, x: \"latency(left, p99)\", y: stale(left), along: systems.store.read, by: variant}",
 			Doc: "The trade-off between two measures. It plots `y` against `x`, with the confidence intervals of both. There is one " +
-				"line for each variant, and one labelled point for each value of an axis of the study. The scales are logarithmic in " +
+				"line for each variant (a design that the scenario compares), and one labelled point for each value of an axis of the study. The scales are logarithmic in " +
 				"the same cases as for `curve`. A study without axes has one point for each variant."},
 		{Name: experiments.FigureNines, keys: []string{"x", "y", "by"}, by: []string{"variant"}, shares: true,
 			Example: "{kind: nines, y: yield(left), by: variant}",
@@ -63,7 +63,7 @@ func FigureKinds() []FigureKind {
 			Doc: "The share of requests that succeed, against the share of responses that are correct. For `y`, name a measure of " +
 				"availability, such as `yield`. For `x`, name a measure of incorrect responses, such as `stale`: the figure shows 100 % " +
 				"minus that measure. Each variant has an arrow from its position before a fault to its position during the fault. The figure " +
-				"shows what this configuration did in these runs; it does not classify the system in general."},
+				"shows what this configuration did in these runs; it does not show that the system is always consistent or always available."},
 		{Name: experiments.FigureDifferences, keys: []string{"x", "y", "baseline"}, by: []string{"variant"},
 			Example: "{kind: differences, y: yield(left), baseline: abd}",
 			Doc: "How much each variant differs from a baseline variant, with the confidence interval of the difference. The " +

@@ -126,9 +126,9 @@ func (g Goal) namesFault() bool {
 	return g.Expression.Args["when"] != "" || g.Expression.Args["fault"] != ""
 }
 
-// isLongTerm reports whether g must hold indefinitely, so that rare faults count. A probability and
+// mustHoldIndefinitely reports whether g must hold indefinitely, so that rare faults count. A probability and
 // a mean time between failures do not: they define their own time horizon.
-func (g Goal) isLongTerm() bool {
+func (g Goal) mustHoldIndefinitely() bool {
 	unit := g.Expression.Unit()
 	isProbability, isMeanTimeBetween := unit == experiments.Chance, unit == experiments.Between
 	return !g.namesFault() && !isProbability && !isMeanTimeBetween

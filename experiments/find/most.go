@@ -99,7 +99,7 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	o.Work = cmp.Or(o.Work, defaultWork)
 	o.AssumeRates = false
 	c := &Climb{options: o, file: file, variant: variant, limit: Limit{Variant: variant.Name, Path: path}}
-	allFaultsRare := func(s *experiments.Scenario) bool { return len(rareRisks(s)) == len(s.Faults) }
+	allFaultsRare := func(s *experiments.Scenario) bool { return len(rareFaultsOf(s)) == len(s.Faults) }
 	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant}, allFaultsRare)
 	if err := cmp.Or(c.readStart(), wrongGoal); err != nil {
 		return nil, err
@@ -118,8 +118,8 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 			return nil, fmt.Errorf("%q cannot be a goal for --most: want an upper or lower bound, such as 'latency(users, p99) < 200ms'", x.Text)
 		}
 		c.limit.Goals = append(c.limit.Goals, x)
-		if x.isLongTerm() { // it must hold indefinitely
-			c.rareFaults = rareRisks(variant)
+		if x.mustHoldIndefinitely() {
+			c.rareFaults = rareFaultsOf(variant)
 		}
 	}
 	c.integer = c.rejectsFractions()
@@ -155,7 +155,7 @@ func (c *Climb) readStart() error {
 	// meant is the path without synonyms. isMean: it names the mean of a distribution, as mttr does.
 	meant, isMean := c.options.meant(n, path)
 	steps := strings.Split(meant, ".")
-	if isMean && slices.Contains(rareRisks(c.variant), steps[1]) {
+	if isMean && slices.Contains(rareFaultsOf(c.variant), steps[1]) {
 		return fmt.Errorf("--most %s: the fault is too rare to occur in the short runs of this search\nmake this path an axis of nines sweep --year, which reports where the goal is crossed", path)
 	}
 	for i, step := range steps {

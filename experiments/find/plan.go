@@ -50,7 +50,7 @@ func (c *Climb) plan() {
 	constantLoad := len(v.Loads) > 0 && !variesOverTime(v)
 	needsOwnRuns := c.searchesOneOffFault() || slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.dependsOnRun(v) })
 	if constantLoad && !needsOwnRuns {
-		c.planSteady()
+		c.planSteadyState()
 		return
 	}
 	beyond := "In a longer run, a queue may keep growing."
@@ -94,9 +94,9 @@ func isOneOff(f experiments.Fault, s *experiments.Scenario) bool {
 	return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window)
 }
 
-// planSteady sets c.steady. It removes one-off faults and scripts, disables rare faults, and starts
+// planSteadyState sets c.steady. It removes one-off faults and scripts, disables rare faults, and starts
 // all workloads together.
-func (c *Climb) planSteady() {
+func (c *Climb) planSteadyState() {
 	const electionTime = 3 * time.Second // heuristic
 	v := c.variant
 	remove := func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }

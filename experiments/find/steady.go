@@ -119,7 +119,7 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 			return !endsEarly(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
 		})
 		// A count of 0 means the same in runs of any length. Load alone can lose only queued work.
-		zeroCount := g.isLongTerm() && g.never() && g.Expression.Unit() == experiments.Count
+		zeroCount := g.mustHoldIndefinitely() && g.never() && g.Expression.Unit() == experiments.Count
 		loadCanViolate := zeroCount && (hasAsyncWork || !judge.IsLoss(g.Expression))
 		// dependsOnRun: the goal's meaning depends on the run length or on a one-off fault.
 		steady := !g.own && !g.dependsOnRun(v) && g.Expression.Unit() != experiments.Judgement
@@ -142,7 +142,7 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.Node) *bySteadyLoad {
 	v := design.Variants[0]
 	t := newSteadyLoad(s.options, design, v, []Goal{g}, []*document.Node{written})
-	ownRunsSuffice := g.own || !g.isLongTerm() || g.Expression.Unit() == experiments.Judgement
+	ownRunsSuffice := g.own || !g.mustHoldIndefinitely() || g.Expression.Unit() == experiments.Judgement
 	if t == nil || ownRunsSuffice {
 		return nil
 	}
@@ -152,8 +152,8 @@ func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.
 	// Of a workload's measures, only fulfilled (the share of requests whose work completes) makes a
 	// backlog of asynchronous work count as overload.
 	c.ignoreAsync = g.Expression.Args["load"] != "" && !g.isFulfilled()
-	c.rareFaults = rareRisks(v)
-	c.planSteady()
+	c.rareFaults = rareFaultsOf(v)
+	c.planSteadyState()
 	return t
 }
 
@@ -314,7 +314,7 @@ func (c *Climb) steadyLoad(p *Probe) *bySteadyLoad {
 		t.climb.limit.Path, t.climb.limit.Unit, t.value = path, c.limit.Unit, p.Value
 	}
 	t.climb.rareFaults = c.rareFaults
-	t.climb.planSteady()
+	t.climb.planSteadyState()
 	return t
 }
 

@@ -27,9 +27,9 @@ import (
 // designs, into at most `few` shares. A finding is a long-term verdict, and is final if more work
 // cannot change it. A refusal is an error that ends one candidate, but not the search.
 
-// rareRisks names the faults with a failure rate that an ordinary run is likely to miss: they start
+// rareFaultsOf names the faults with a failure rate that an ordinary run is likely to miss: they start
 // after it ends, or their mean time between occurrences is longer than the run.
-func rareRisks(s *experiments.Scenario) (names []string) {
+func rareFaultsOf(s *experiments.Scenario) (names []string) {
 	for i, f := range s.Faults {
 		isRisk := len(s.Loads) > 0 && year.HasRisks(&experiments.Scenario{Faults: s.Faults[i : i+1]})
 		if !isRisk {
@@ -100,7 +100,7 @@ func (s *Search) years(scenario *experiments.Scenario) []*byYear {
 			if g.isFulfilled() {
 				t.options.Of = year.Fulfilled
 			}
-		case g.isLongTerm() && rareRisks(scenario) != nil:
+		case g.mustHoldIndefinitely() && rareFaultsOf(scenario) != nil:
 			first.options.Rules = append(first.options.Rules, scenario.Expectations[i])
 		default:
 			all[i] = nil

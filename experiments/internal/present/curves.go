@@ -263,10 +263,10 @@ func (p YearPoint) hasOnlyInterval() bool {
 // estimated reports whether the configuration has a point estimate that is fit to show.
 func (p YearPoint) estimated() bool { return p.Result != nil && !p.hasOnlyInterval() }
 
-// unit returns the unit of the whole sweep: unfulfilled work if that decides the goal of any
-// configuration, and otherwise downtime.
-func (c *Curves) unit() string {
-	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.asyncWorkAddsDowntime() && !p.YieldOnly }) {
+// downtimeName returns what the minutes of the whole sweep count: unfulfilled work if that decides the goal of
+// any configuration, and otherwise downtime.
+func (c *Curves) downtimeName() string {
+	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.countsAsyncWork() }) {
 		return unfulfilledUnit
 	}
 	return downtimeUnit

@@ -22,10 +22,10 @@ import (
 // curve is a line with its axis and its points.
 type curve struct {
 	CurveLine
-	axis   CurveAxis
-	points []YearPoint // one for each value
-	known  []YearPoint // those with a Result
-	goal   float64     // 0: the points have none, or different ones
+	axis       CurveAxis
+	points     []YearPoint // one for each value
+	withResult []YearPoint
+	goal       float64 // 0: the points have none, or different ones
 
 	omitsLoss bool // its sentences omit data loss, because a caveat beside them states it
 }
@@ -34,9 +34,9 @@ type curve struct {
 func (c *Curves) curves(a CurveAxis) (all []curve) {
 	for _, l := range a.Lines {
 		v := curve{CurveLine: l, axis: a, points: c.pointsOn(l)}
-		v.known = slices.DeleteFunc(c.pointsOn(l), func(p YearPoint) bool { return p.Result == nil })
-		if len(v.known) > 0 && v.all(func(p YearPoint) bool { return p.Goal == v.known[0].Goal }) {
-			v.goal = v.known[0].Goal
+		v.withResult = slices.DeleteFunc(c.pointsOn(l), func(p YearPoint) bool { return p.Result == nil })
+		if len(v.withResult) > 0 && v.all(func(p YearPoint) bool { return p.Goal == v.withResult[0].Goal }) {
+			v.goal = v.withResult[0].Goal
 		}
 		all = append(all, v)
 	}
@@ -44,7 +44,7 @@ func (c *Curves) curves(a CurveAxis) (all []curve) {
 }
 
 // some reports whether any configuration with a result satisfies is.
-func (v curve) some(is func(YearPoint) bool) bool { return slices.ContainsFunc(v.known, is) }
+func (v curve) some(is func(YearPoint) bool) bool { return slices.ContainsFunc(v.withResult, is) }
 
 // all reports whether every configuration with a result satisfies is.
 func (v curve) all(is func(YearPoint) bool) bool {
@@ -55,7 +55,7 @@ func (v curve) all(is func(YearPoint) bool) bool {
 // others with a result, then the rest.
 func goalCrossingFirst(a, b curve) int {
 	rank := func(v curve) int {
-		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.estimateMeetsGoal), len(v.known) > 0, true}, true)
+		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.estimateMeetsGoal), len(v.withResult) > 0, true}, true)
 	}
 	return rank(a) - rank(b)
 }
@@ -104,7 +104,7 @@ func (v curve) sentences(unit string) (first, others string) {
 	// Unknown: too few trials for a point estimate, an unmodelled architecture, or possibly missing calls.
 	hasUnknowns := v.some(YearPoint.hasOnlyInterval) || v.some(YearPoint.cannotPass)
 	switch {
-	case len(v.known) == 0:
+	case len(v.withResult) == 0:
 		return who + " has no estimate", ""
 	case v.goal == 0:
 		return who + v.extremes(unit) + v.shortcomingsClause(), ""
@@ -195,7 +195,7 @@ func (v curve) shortcomingsClause() string {
 // shortcomings lists the problems of a line that its downtime does not show, as verb phrases such as "loses
 // acknowledged data".
 func (v curve) shortcomings() (shortcomings []string) {
-	for _, p := range v.known {
+	for _, p := range v.withResult {
 		for _, r := range p.Rules {
 			if r.Missed {
 				shortcomings = words.Once(shortcomings, "violates "+r.Text)
@@ -223,9 +223,9 @@ func (v curve) extremes(unit string) string {
 	at := func(p YearPoint) string {
 		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
 	}
-	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "serves"
+	worst, best, verb := slices.MaxFunc(v.withResult, order), slices.MinFunc(v.withResult, order), "serves"
 	if v.axis.Places != nil {
-		ends := []YearPoint{v.known[0], v.known[len(v.known)-1]}
+		ends := []YearPoint{v.withResult[0], v.withResult[len(v.withResult)-1]}
 		if end := slices.MaxFunc(ends, order); end.downtime().High >= worst.downtime().Low {
 			worst = end
 		}
@@ -233,7 +233,7 @@ func (v curve) extremes(unit string) string {
 			best = end
 		}
 	}
-	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
+	for _, p := range v.withResult { // equal estimates share a sentence, which needs the widest interval
 		isWiderTie := order(p, worst) == 0 && p.downtime().High > worst.downtime().High
 		if isWiderTie && len(p.Modes) > 0 { // old folders keep the numbers that they printed
 			worst = p

@@ -106,7 +106,7 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	lead := slices.MinFunc(all, goalCrossingFirst)
 	others := slices.DeleteFunc(studyAxes(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
-		if len(v.known) == 0 {
+		if len(v.withResult) == 0 {
 			v.goal = lead.goal
 		}
 		if len(all) > mixedLinesMax && len(others) > 0 {
@@ -130,7 +130,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
 	// A line would suggest values for the skipped counts.
 	f.Discrete = lead.axis.Places != nil && lead.axis.isCount() && !lead.axis.isConsecutive()
-	if c.unit() != downtimeUnit {
+	if c.downtimeName() != downtimeUnit {
 		f.Y.Label, f.Downtime = "fulfilled work", "unfulfilled a year"
 	}
 	if lead.goal > 0 {
@@ -145,7 +145,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		lead.omitsLoss = c.leadsWithLoss()
 		f.Title, f.Caption = title, c.answer(lead)+" "
 	} else {
-		first, others := lead.sentences(c.unit())
+		first, others := lead.sentences(c.downtimeName())
 		f.Title, f.Caption = lead.axis.relabelled(first), strings.TrimLeft(others+" ", " ")
 	}
 	var points []YearPoint
@@ -171,7 +171,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	}
 	// UnseenInTable keeps the bounds that include unobserved failures out of the drawing.
 	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.drawsUnobservedBound); f.UnseenInTable {
-		f.Caption += c.allowanceNote(points, c.unit()+" a year")
+		f.Caption += c.allowanceNote(points, c.downtimeName()+" a year")
 	} else {
 		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
 	}
@@ -301,14 +301,14 @@ func (a CurveAxis) categories() plots.Axis {
 func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 	x, y, who := c.Axes[0], c.Axes[1], quotedOr(points[0].name(studyAxes(c.Axes[2:])), "the design")
 	measure := "bad minutes a year" // a value in map.csv, which scripts may match
-	if c.unit() != downtimeUnit {
+	if c.downtimeName() != downtimeUnit {
 		measure = "unfulfilled minutes a year"
 	}
 	f := plots.Heatmap{
 		Title: "Estimated availability of " + who, X: x.categories(), Y: y.categories(), Ordered: x.Places != nil, Measure: measure,
 		Classes: [...]string{"99.999 % or more", "99.99 %", "99.9 %", "less"}, Provenance: c.provenance(),
 	}
-	caption := []string{"Numbers in cells are estimates of the " + c.unit() + " a year, without the allowance for failures never seen in the trials."}
+	caption := []string{"Numbers in cells are estimates of the " + c.downtimeName() + " a year, without the allowance for failures never seen in the trials."}
 	for _, p := range points {
 		if p.Result == nil {
 			continue

@@ -32,7 +32,7 @@ func (c *Curves) Tell(p *Page) {
 	first := slices.SortedStableFunc(slices.Values(all), goalCrossingFirst)[:min(len(all), curvesShown)]
 	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
 	for _, v := range first[1:] {
-		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
+		p.Verbatim(p.Wrap(v.answer(c.downtimeName()), p.Style.Width))
 	}
 	p.notes(c.shareAnswers(all))          // on other reported ratios, such as stale reads
 	leading, _ := c.RankedCaveats.Split() // those that could overturn the answer
@@ -46,7 +46,7 @@ func (c *Curves) Tell(p *Page) {
 		all = first
 	}
 	if estimatedShares(resultsOnLines(all...)) != nil {
-		p.Line("%s a year:", c.unit())
+		p.Line("%s a year:", c.downtimeName())
 	}
 	p.curveTable(all, values)
 	p.shareTables(all, values)
@@ -56,8 +56,8 @@ func (c *Curves) Tell(p *Page) {
 // answer returns the opening paragraph for a line. A study without axes gets the paragraph of nines year,
 // which compares its variants.
 func (c *Curves) answer(v curve) string {
-	if v.axis.Path != "" || len(v.known) == 0 {
-		return paragraph(v.missingCallsSentence(), v.answer(c.unit()))
+	if v.axis.Path != "" || len(v.withResult) == 0 {
+		return paragraph(v.missingCallsSentence(), v.answer(c.downtimeName()))
 	}
 	var years []OneYear
 	for k, p := range v.points {
@@ -74,7 +74,7 @@ func (c *Curves) answer(v curve) string {
 // missingCallsSentence returns the line's first warning that an imported scenario may lack calls between
 // services, or "".
 func (v curve) missingCallsSentence() (sentence string) {
-	for _, p := range v.known {
+	for _, p := range v.withResult {
 		sentence = cmp.Or(sentence, p.missingCallsSentence())
 	}
 	return sentence
@@ -193,7 +193,7 @@ func (c *Curves) notes() []string {
 			cheapest = p
 		}
 	}
-	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. %s", words.Capital(c.unit()), strings.Join(marks[:], ""), c.allowanceNote(c.Points, "minutes"))}
+	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. %s", words.Capital(c.downtimeName()), strings.Join(marks[:], ""), c.allowanceNote(c.Points, "minutes"))}
 	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && c.Axes[0].interpolates() {
 		notes[0] += " Thresholds are interpolated."
 	}

@@ -53,7 +53,11 @@ func (p *Page) candidatesAndNotes(s *Search) {
 	for i, e := range c.Estimates {
 		if e.Mode != nil {
 			countsAsyncWork := slices.Contains(places, i) && strings.HasPrefix(r.Goals[i].Text, "fulfilled(")
-			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c.Quoted(), describeModeWithImpact(*e.Mode, countsAsyncWork)))
+			harm := "downtime"
+			if countsAsyncWork {
+				harm = "unfulfilled work"
+			}
+			notes = append(notes, fmt.Sprintf("The top cause of %s with %s is %s.", harm, c.Quoted(), describeModeWithImpact(*e.Mode, countsAsyncWork)))
 		} else if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c.Quoted(), e.Risk))
 		}

@@ -77,7 +77,7 @@ func (c *Curves) TellPoint(p *Page, i int) {
 func (p *Page) PointsSoFar(c *Curves) {
 	p.Heading(p.Wrap(withLeadingCaveats(interruptedNote, c.RankedCaveats), p.Style.Width))
 	p.Line("")
-	rows := []table.Row{{"", c.unit() + " a year", "goal"}}
+	rows := []table.Row{{"", c.downtimeName() + " a year", "goal"}}
 	for _, y := range c.Points {
 		rows = append(rows, table.Row{y.fullName(), formatEstimate(y.downtime(), roundingLimits(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
 	}

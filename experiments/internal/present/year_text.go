@@ -66,7 +66,11 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.risks(best, unit)
 	p.ranges(best, unit)
 	p.reportedShares(all) // other ratios, such as stale reads
-	p.notes(slices.Concat([]string{neverSeenNote}, inputRangeNotes(best), yearNotes(best, all, unit), caveatsBelowTable(caveats)))
+	allowance := neverSeenNote
+	if isFarBelowUpperBound(best.Result) && best.Omitted.BadMinutes > 0 { // see availabilityOrBounds
+		allowance += " The range of availability includes it."
+	}
+	p.notes(slices.Concat([]string{allowance}, inputRangeNotes(best), yearNotes(best, all, unit), caveatsBelowTable(caveats)))
 }
 
 // nameColumnMin is the narrowest column in which wrapped names are still readable (a heuristic).

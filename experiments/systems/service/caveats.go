@@ -84,7 +84,7 @@ var differences = []experiments.Difference{
 	{
 		Product: "services behind DNS", ID: "dns-failover", Direction: "optimistic",
 		When: "fact(site-failover) > 0",
-		Text: "Real users reach another site only after health checks fail and the TTL expires, which can take minutes. In the model they all switch at once; set route: dns.",
+		Text: "Real users reach another site only after health checks fail and the TTL expires, which can take minutes. In the model they all switch at once, unless the service sets route: dns.",
 	},
 	{
 		Product: "TCP clients", ID: "tcp-keepalive", Direction: "pessimistic",

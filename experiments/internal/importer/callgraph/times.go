@@ -114,7 +114,7 @@ func (in *inference) selfTimes(e *Endpoint) []timing {
 			if to := c.to.endpoint; !detached[to] {
 				from, until := max(c.start, reached), min(c.end, v.end)
 				time := float64(max(0, until-from))
-				if to.System.Topic { // a publication has no time of its own in a scenario
+				if to.System.Topic { // a simulated publish takes only a round trip
 					time = min(time, in.roundTrip())
 				}
 				waited, reached = waited+time, max(reached, until)

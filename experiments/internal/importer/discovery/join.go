@@ -42,8 +42,8 @@ type joiner struct {
 	isAsked        bool // the user chose the environment, so excluding production raises no question
 }
 
-// alternatives returns the best description, and then further ones until every leaf is in some description or
-// alternativesMax is reached.
+// alternatives returns the best description of the scanned directory, and then further ones until every leaf is
+// in some description or alternativesMax is reached.
 func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	used := map[*Description]bool{}
 	add := func(joined piece) {
