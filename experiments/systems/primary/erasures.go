@@ -14,9 +14,20 @@ import (
 type erasures struct {
 	empty map[nodes.ID]bool // erased, and without data from a primary since
 
-	// Of the erasures since a primary last had all the data. Erasing an empty replica does not count.
-	first, last sim.Time
-	firstOn     nodes.ID
+	// Since a primary last had all the data, or else the latest ones. Erasing an empty replica does not count.
+	recent []erasure
+}
+
+type erasure struct {
+	at      sim.Time
+	replica nodes.ID
+}
+
+// slowCause is an episode that erased a replica only some time after it began: a memory leak, or a pause
+// after which a supervisor kills the process.
+type slowCause struct {
+	*experiments.Episode
+	erased sim.Time
 }
 
 // watchDisks reports each replica that gets an empty disk.
@@ -46,31 +57,37 @@ func (s *store) noteErasure(id nodes.ID) {
 	if e.empty[id] {
 		return
 	}
-	if e.first < s.soundAt {
-		e.first, e.firstOn = now, id
+	if e.recent != nil && e.recent[0].at < s.soundAt {
+		e.recent = nil
 	}
-	e.empty[id], e.last = true, now
+	e.empty[id], e.recent = true, append(e.recent, erasure{now, id})
 }
 
-// earlierCauses returns the episodes that may have led to the first erasure, if none began with it: a memory
-// leak, or a pause after which a supervisor kills the process.
-func (e *erasures) earlierCauses(episodes []*experiments.Episode) (causes []*experiments.Episode) {
-	var latest []*experiments.Episode
+// slowCauses returns the episodes that may have led to an erasure, unless one began with it. These are the
+// ones in effect that stop the replica, or else all in effect on it, or else the last that hit it.
+func (e erasure) slowCauses(episodes []*experiments.Episode) []slowCause {
+	var stopping, inEffect, last []slowCause
 	for _, p := range episodes {
-		switch {
-		case p.From > e.first || p.Group(e.firstOn) == 0:
-		case p.From == e.first:
-			return nil
-		case p.To >= e.first:
-			causes = append(causes, p)
+		switch cause := (slowCause{p, e.at}); {
+		case p.From > e.at || p.Group(e.replica) == 0:
+		case p.To >= e.at && p.As != nil && p.As.Kind.Downs:
+			if p.From == e.at {
+				return nil
+			}
+			stopping = append(stopping, cause)
+		case p.To >= e.at:
+			inEffect = append(inEffect, cause)
 		default:
-			latest = []*experiments.Episode{p}
+			last = []slowCause{cause}
 		}
 	}
-	if causes == nil {
-		return latest
+	switch {
+	case stopping != nil:
+		return stopping
+	case inEffect != nil:
+		return inEffect
 	}
-	return causes
+	return last
 }
 
 // noteRefills must be called only while there is a primary.

@@ -146,12 +146,16 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 			}
 		}
 	}
+	counted := make(map[int]bool)
 	for _, at := range measures.Strikes(o, args["fault"]) {
 		point := longest[at.From]
 		for _, i := range left.repairsOf(at) {
-			if erased, gap := left.repairs[i].lostAt(at), l.gaps[i]; gap.To > 0 {
-				point = max(point, max(erased, gap.To).Sub(min(erased, gap.From)))
+			r := &left.repairs[i]
+			findsDataGone := counted[i] && r.erased > 0 && at.From > r.erased
+			if l.gaps[i].To > 0 && !findsDataGone {
+				point = max(point, r.window(at, l.gaps[i]))
 			}
+			counted[i] = true
 		}
 		points = append(points, point)
 	}

@@ -97,26 +97,37 @@ func (a *account) repairsOf(at measures.Strike) (indexes []int) {
 	return indexes
 }
 
+// slowCause returns the one that began at some time, or nil.
+func (r *repair) slowCause(began sim.Time) *slowCause {
+	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.From == began }); i >= 0 {
+		return &r.slowCauses[i]
+	}
+	return nil
+}
+
 // mayFollow tells whether a fault that began at some time was not too early to cause the damage.
 func (r *repair) mayFollow(began sim.Time) bool {
-	return r.struck <= began || slices.ContainsFunc(r.earlier, func(p *experiments.Episode) bool { return p.From == began })
+	return r.struck <= began || r.slowCause(began) != nil
 }
 
 // countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process.
 func (r *repair) countedFrom(at measures.Strike) sim.Time {
-	if slices.ContainsFunc(r.earlier, func(p *experiments.Episode) bool { return p.From == at.From && killsLater(p) }) {
-		return r.struck
+	if c := r.slowCause(at.From); c != nil && killsLater(c.Episode) {
+		return c.erased
 	}
 	return at.From
 }
 
-// lostAt returns when the data loss window of a strike ends, unless later writes are lost too. A strike that
-// finds the data missing already does not prolong it, and neither does a pause before the erasure.
-func (r *repair) lostAt(at measures.Strike) sim.Time {
-	if r.erased == 0 || r.countedFrom(at) < r.struck {
-		return at.From
+// window returns the data loss window of a strike, given the writes that the restore left out. It ends when
+// the last copy went, or with the last of those writes if that is later. A pause that came before the
+// erasure ends it sooner.
+func (r *repair) window(at measures.Strike, gap measure.Window) time.Duration {
+	end := r.erased
+	isPause := at.From < r.struck && r.countedFrom(at) == at.From && at.From > gap.From
+	if r.erased == 0 || isPause {
+		end = at.From
 	}
-	return r.erased
+	return max(end, gap.To).Sub(min(end, gap.From))
 }
 
 func holds(parts map[protocol.Part]bool, op *history.Op) bool {

@@ -37,11 +37,12 @@ type repair struct {
 	from, to sim.Time               // to is sim.Never until the data is back
 	struck   sim.Time               // when the deletion came, or the first copy of the data went; 0 if unknown
 	erased   sim.Time               // the same for the last copy
-	earlier  []*experiments.Episode // causes that began before struck
 	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
 	log      []uint64               // the IDs of the writes that it had executed by then
+
+	slowCauses []slowCause
 }
 
 // addReplicas adds the members, in the order in which their sites are written.
@@ -123,9 +124,14 @@ func (s *store) newRepair(m *protocol.Member) repair {
 		r.erased = s.deleted
 		return r
 	}
-	r.struck, r.before = max(r.struck, s.erasures.first), s.holdings(s.sound)
-	if s.erasures.last >= s.soundAt {
-		r.erased, r.earlier = s.erasures.last, s.erasures.earlierCauses(s.World.Episodes)
+	r.before = s.holdings(s.sound)
+	for i, e := range s.erasures.recent {
+		if i == 0 {
+			r.struck = max(r.struck, e.at)
+		}
+		if e.at >= s.soundAt {
+			r.erased, r.slowCauses = e.at, append(r.slowCauses, e.slowCauses(s.World.Episodes)...)
+		}
 	}
 	return r
 }
