@@ -145,8 +145,8 @@ func labelsOf(file *experiments.File, path string) *CurveLabels {
 // machineMTTF is the one subject that is itself a mean, so its condition needs no "on average".
 const machineMTTF = "the MTTF of a machine is"
 
-// subjectOf returns the words that begin a condition on the axis path, such as "a repair takes". It names
-// the fault only if another fault could be meant.
+// subjectOf returns the words that begin a condition on the axis path, such as "a repair takes". It omits
+// the fault's name from a repair time or a machine's MTTF, unless another fault could be meant.
 func subjectOf(file *experiments.File, path string) string {
 	steps, s := strings.Split(path, "."), file.Points[0].Scenario
 	general := report.ShortPath(path) + " is"
