@@ -142,7 +142,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	case o.log.MinInSync > o.factor():
 		return "min-insync", fmt.Errorf("%d replicas can never be in sync: a partition has %d", o.log.MinInSync, o.factor())
 	case n < 1 || n > controllersMax:
-		return "controllers", fmt.Errorf("%d controllers: want 1 to %d", n, controllersMax)
+		return "controllers", fmt.Errorf("the number of controllers must be from 1 to %d, not %d", controllersMax, n)
 	case o.log.Heartbeat >= o.log.Session:
 		return "broker-session", fmt.Errorf("a session timeout of %v expires between two heartbeats, which are %v apart: set a shorter broker-heartbeat", o.log.Session, o.log.Heartbeat)
 	}
