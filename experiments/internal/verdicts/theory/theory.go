@@ -65,7 +65,7 @@ func Remark(f *experiments.File, all bool) string {
 	if !all && len(entries) > few {
 		entries, more = entries[:few], fmt.Sprintf("\n  # -v shows %d more", len(entries)-few)
 	}
-	return "analytical results are shown only if the scenario lists them. Copy each line below whose assumption (under source) holds, or add \"reference: []\" to hide this note (nines explain formulas):\nreference:\n  - " +
+	return "analytical results (theory) are shown only if the scenario lists them. Copy each line below whose assumption (under source) holds, or add \"reference: []\" to hide this note (nines explain formulas):\nreference:\n  - " +
 		strings.Join(entries, "\n  - ") + more
 }
 
