@@ -115,7 +115,7 @@ func TestWrongSettingsAreRefused(t *testing.T) {
 	for setting, want := range map[string]string{
 		"systems.events.replicas=7":                          "need as many brokers",
 		"systems.events.min-insync=4":                        "can never be in sync",
-		"systems.events.controllers=0":                       "want 1 to 9",
+		"systems.events.controllers=0":                       "from 1 to 9, not 0",
 		"systems.events.broker-session=1s":                   "between two heartbeats",
 		"systems.events.groups.team2={}":                     "choose another name",
 		"systems.events.groups.broker={}":                    "choose another name",
