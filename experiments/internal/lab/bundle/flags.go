@@ -22,6 +22,7 @@ var cold = []string{
 	"nines/experiments/internal/scenarios/rates", "nines/experiments/internal/scenarios/yamledit",
 	"nines/experiments/internal/scenarios/curve", "nines/experiments/internal/scenarios/schedule", "nines/experiments/run",
 	"nines/experiments/internal/verdicts/judge", "nines/workloads/internal/edn",
+	"nines/experiments/measures", "nines/experiments/stats",
 }
 
 // hot are the exceptions from cold.
