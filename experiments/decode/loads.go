@@ -71,7 +71,7 @@ func (g *loading) Params() []param.Param {
 		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},
 		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine of a store before it also sends a read to another; the first response is used. " +
 			"Writes, and requests to a service, are not sent again; default: a third of the timeout or deadline, or half with two machines",
-			Idle: param.Unless(func() bool { return !l.Pinned || l.Policies.Backup != "" }, "pinned clients never try a second machine")},
+			Idle: g.idlePatience},
 		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for a response; a later response does not count as a success"},
 		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "the time limit for completing all work of an operation, including asynchronous work in queues, logs and sagas; it counts from when the operation is sent. An operation that takes longer does not count as `fulfilled`; default: no limit"},
 		{Name: "reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. If the system has no read operation, this key is ignored with a warning, and the clients send the system's first operation, such as `publish`",
@@ -86,6 +86,37 @@ func (g *loading) Params() []param.Param {
 		{Name: "to", Value: instant(&l.To), Doc: "when the workload ends; default: the end of the measurement"},
 		{Name: "like", Value: param.Custom("workload", func(*document.Node) {}), Doc: "another workload, from which this one inherits all values that it does not set"},
 	}, append(g.crowdTable(), param.Without(g.policies.Params(), "deadline")...)...)
+}
+
+// resendless are the options of a system whose clients never send one request to two machines.
+type resendless interface{ IgnoresPatience() }
+
+// idlePatience says why the key patience has no effect, or returns "".
+func (g *loading) idlePatience() string {
+	l, callee := g.load, g.scenario.System(g.load.Calls)
+	if callee == nil || l.Policies.Backup != "" { // the clients of the fallback system may use it
+		return ""
+	}
+	switch _, ignores := callee.Options.(resendless); {
+	case l.Pinned:
+		return "pinned clients never try a second machine"
+	case ignores:
+		return "the clients of " + strconv.Quote(l.Calls) + " do not resend a slow request to another machine"
+	case sendsOnlyWrites(l):
+		return "only reads are resent to another machine, and this workload sends none"
+	}
+	return ""
+}
+
+// sendsOnlyWrites tells whether an open or closed workload certainly sends no read.
+func sendsOnlyWrites(l *experiments.Load) bool {
+	if l.Closed == nil && (l.Open == nil || l.Open.ReadBack != nil) {
+		return false
+	}
+	if l.Asks == nil {
+		return l.Reads == 0
+	}
+	return !slices.ContainsFunc(l.Asks, func(s workloads.Share) bool { return s.Of > 0 && (s.Verb == nil || !s.Verb.Mutates) })
 }
 
 // openTable are the keys of open loads only.

@@ -2,6 +2,8 @@ package faults
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -18,14 +20,41 @@ type leak struct {
 	slowdown       float64
 }
 
+const usualRestart = 5 * time.Second
+
 func (l *leak) Params() []param.Param {
 	return []param.Param{
 		{Name: "fills", Value: param.Times(&l.fills), Default: "1h",
 			Doc: "time from the start of the fault, or from a restart, until the memory is full, drawn for each process; for example, a leak of 10 MB/s fills 1 GB in 100s"},
-		{Name: "restart", Value: param.Times(&l.restart), Default: "5s", Doc: "time from the out-of-memory kill of a process until it restarts; for a Kubernetes pod, the kubelet decides instead"},
+		{Name: "restart", Value: param.Times(&l.restart), Default: sim.FormatDuration(usualRestart), Doc: "time from the out-of-memory kill of a process until it restarts; for a Kubernetes pod, the kubelet decides instead"},
 		{Name: "slowdown", Value: param.Number(&l.slowdown, 1, 1e6), Default: "1",
 			Doc: "how many times longer work takes when the memory is nearly full, that is, during the last tenth of the time set by `fills`"},
 	}
+}
+
+// Advice warns of a restart time that no target follows. Stored scenarios have the default written out.
+func (l *leak) Advice(s *experiments.Scenario) string {
+	i := slices.IndexFunc(s.Faults, func(f experiments.Fault) bool { return f.Harm == param.Grouped(l) })
+	if i < 0 || l.restart.String() == sim.FormatDuration(usualRestart) || !selectOnlyPods(s, s.Faults[i].Target.Groups) {
+		return ""
+	}
+	return "`restart` has no effect, because kubelets restart the pods of a deployed service. Set the startup time with deploy.start."
+}
+
+// selectOnlyPods tells whether all selectors name a deployed service, or some of its pods.
+func selectOnlyPods(s *experiments.Scenario, selectors []experiments.Selector) bool {
+	return !slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
+		if one.Any != nil {
+			return !selectOnlyPods(s, one.Any)
+		}
+		name, part, _ := strings.Cut(one.Name, ".")
+		system := s.System(name)
+		if system == nil || strings.HasPrefix(part, "balancer") {
+			return true
+		}
+		o, canBeDeployed := system.Options.(interface{ HasKubelets() bool })
+		return !canBeDeployed || !o.HasKubelets()
+	})
 }
 
 func (l *leak) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {

@@ -118,6 +118,9 @@ func (f *farm) needs() (all [][]ask.Machine) {
 	return all
 }
 
+// IgnoresPatience marks that a workload's key patience has no effect.
+func (*options) IgnoresPatience() {}
+
 // Port returns the entrances: the balancers, or the machines if there is none.
 func (f *farm) Port() ask.Port {
 	port := ask.Port{Machines: ask.Machines(f.world.Cluster, f.entrances), Codec: service.Codec{}, Binds: f.options.binds()}

@@ -26,7 +26,7 @@ links: {default: "lognormal(5ms, 0.2)"}
 systems:
   store: {kind: raft, election: "uniform(150ms, 300ms)", heartbeat: 30ms, pre-vote: false, check-quorum: false}
 load:
-  users: {calls: store, open: 20/s, users: 1, reads: 0%, patience: 40ms, deadline: 150ms}
+  users: {calls: store, open: 20/s, users: 1, reads: 0%, deadline: 150ms}
 faults:
   crash: {crash: store.leader, at: 1s}
 measure:
