@@ -20,7 +20,8 @@ type Measure struct {
 	// one of a kind and the first argument is no system.
 	Synonyms []string
 	// Clause says a value in a conclusion: "VALUE of the KIND of LOAD were answered in time
-	// WHEN". Arguments stand in capitals.
+	// WHEN". Arguments stand in capitals. The clause of a Recovery must not claim that it has ended,
+	// because its value can be a lower bound.
 	Clause string
 	// Label says what the values are, beside the axis of a figure: "KIND of LOAD answered
 	// in time WHEN". Shares and times have their unit added.

@@ -38,7 +38,7 @@ func Kind() *experiments.System {
 		Events:      append(raft.Events(), protocol.Expired, protocol.Notified),
 		Measures: append(raft.Measures(), &experiments.Measure{
 			Name: "expiry", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Span, Whole: true, Evaluate: expiry,
-			Clause: "a session of SYSTEM expired VALUE after fault FAULT", Label: "time from FAULT to the expiry of a session in SYSTEM",
+			Clause: "the time from fault FAULT to the expiry of a session in SYSTEM was VALUE", Label: "time from FAULT to the expiry of a session in SYSTEM",
 			Title: "time until a session expires", Example: "expiry(zk, crash)",
 			Doc: "The time from the first occurrence of a fault until the next expiry of any session. It is unknown if no session expires.",
 		}),

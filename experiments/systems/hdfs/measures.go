@@ -115,11 +115,11 @@ func histories() []*experiments.Measure {
 			Doc: "The number of blocks that the active NameNode knows to need re-replication, averaged over time. These blocks are still readable, " +
 				"but have too few replicas or are on too few racks. The blocks of an unresponsive DataNode count only once it is declared dead."},
 		{Name: "detection", Args: fault, Unit: experiments.Span, Whole: true, Evaluate: detection,
-			Clause: "the NameNode of SYSTEM declared a DataNode dead VALUE after FAULT", Label: "time from FAULT until SYSTEM declares a DataNode dead",
+			Clause: "the time for the NameNode of SYSTEM to declare a DataNode dead after fault FAULT was VALUE", Label: "time from FAULT until SYSTEM declares a DataNode dead",
 			Title: "time to declare a DataNode dead", Example: "detection(fs, crash)",
 			Doc: "The time from the first occurrence of a fault until the active NameNode next declares a DataNode dead. The value is unknown if no DataNode is declared dead."},
 		{Name: "replication-time", Args: fault, Unit: experiments.Recovery, Whole: true, Evaluate: replicationTime,
-			Clause: "all blocks of SYSTEM were fully replicated again VALUE after FAULT", Label: "time from FAULT to full replication of SYSTEM",
+			Clause: "the time from fault FAULT to the full replication of all blocks of SYSTEM was VALUE", Label: "time from FAULT to full replication of SYSTEM",
 			Title: "time to full replication", Example: "replication-time(fs, crash)",
 			Doc: "The median time from an occurrence of a fault until all blocks are fully replicated again, " +
 				"including the time that the NameNode needs to detect the failure. The clock keeps running while a block is " +

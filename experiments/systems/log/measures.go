@@ -93,7 +93,7 @@ func ofGroups() []*experiments.Measure {
 			Doc: "The time-averaged consumer lag: the number of records in the log that at least one consumer group has not yet handled. " +
 				"Kafka's tools measure lag from the committed offset, so they report higher values."},
 		{Name: "catch-up", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}, group}, Unit: experiments.Recovery, Whole: true, Check: checkGroup, Evaluate: catchUp,
-			Clause: "the GROUP consumers of SYSTEM had caught up VALUE after fault FAULT", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT",
+			Clause: "the catch-up time of the GROUP consumers of SYSTEM after fault FAULT was VALUE", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT",
 			Title: "time until consumers catch up", Example: "catch-up(events, outage)",
 			Doc: "The median time from the end of a fault until the consumer lag is zero. If the run ends first, the time is censored: it counts as longer than was observed."},
 		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
