@@ -79,7 +79,8 @@ func (s *store) notePreference(successor nodes.ID) {
 	}
 }
 
-// Caveats says why the lead did not move in a run, why clients did not follow it, or why an RPO may be too long.
+// Caveats says why the lead did not move in a run, why clients did not follow it, or why an RPO or a
+// restore time may be too long.
 func (o *options) Caveats(run *experiments.Observation, system string) (all caveat.List) {
 	if run.Fact(system, promotionRefused) > 0 {
 		all = append(all, caveat.About(caveat.NotPromoted, system, strconv.FormatInt(o.lagWrites(), 10)))

@@ -1,6 +1,7 @@
 package primary
 
 import (
+	"cmp"
 	"slices"
 
 	"nines/experiments"
@@ -73,33 +74,51 @@ func mayCauseFailover(p *experiments.Episode, machines []nodes.ID) bool {
 	return isNetworkFault || slices.ContainsFunc(machines, func(id nodes.ID) bool { return p.Group(id) > 0 })
 }
 
-// unclearCauses returns a caveat for each measured RPO that may include a loss with another cause.
+// unclearCauses returns a caveat for each measured RPO or restore time that may include a loss with another cause.
 func unclearCauses(o *experiments.Observation, system string) (all caveat.List) {
+	left, isRecorded := o.Account(system).(account)
 	for _, e := range o.Scenario.Measures {
-		if e.Measure.Name == rpoName && e.Args["system"] == system && hasUnclearCause(o, system, e.Args["fault"]) {
-			all = all.With(caveat.About(caveat.UnclearLossCause, e.Args["fault"], system))
+		switch fault := e.Args["fault"]; {
+		case !isRecorded || e.Args["system"] != system:
+		case e.Measure.Name == rpoName && left.hasUnclearRPO(o, system, fault):
+			all = all.With(caveat.About(caveat.UnclearLossCause, fault, system, "RPO"))
+		case e.Measure.Name == restoreTimeName && left.hasUnclearRestoreTime(o, fault):
+			all = all.With(caveat.About(caveat.UnclearLossCause, fault, system, "restore time"))
 		}
 	}
 	return all
 }
 
-func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
-	left, isRecorded := o.Account(system).(account)
-	if !isRecorded || left.damaged {
+// mayHaveOtherCause tells whether an episode of another fault began in time to erase the data.
+func (r *repair) mayHaveOtherCause(episodes []*experiments.Episode, fault string) bool {
+	return slices.ContainsFunc(episodes, func(p *experiments.Episode) bool {
+		return p.Fault != fault && !p.Missed && r.mayFollow(p.From) && p.From <= r.from
+	})
+}
+
+func (a *account) hasUnclearRestoreTime(o *experiments.Observation, fault string) bool {
+	hasOtherCause := func(restore int) bool { return a.repairs[restore].mayHaveOtherCause(o.Episodes, fault) }
+	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
+		if repairs := a.repairsOf(at); repairs != nil {
+			return slices.ContainsFunc(repairs, hasOtherCause)
+		}
+		unrepaired := repair{from: cmp.Or(a.emptied, o.End)}
+		return a.endsWithoutData(at) && unrepaired.mayHaveOtherCause(o.Episodes, fault)
+	})
+}
+
+func (a *account) hasUnclearRPO(o *experiments.Observation, system, fault string) bool {
+	if a.damaged {
 		return false
 	}
 	l := lossesOf(o, system)
 	isOwn := func(p *experiments.Episode) bool { return p.Fault == fault }
 	isOther := func(p *experiments.Episode) bool { return p.Fault != fault }
 	hasOtherCause := func(restore int) bool {
-		r := &left.repairs[restore]
-		mayHaveErased := func(p *experiments.Episode) bool {
-			return isOther(p) && !p.Missed && r.mayFollow(p.From) && p.From <= r.from
-		}
 		sharesLoss := func(b lostBranch) bool {
 			return slices.Contains(b.restores, restore) && slices.ContainsFunc(b.suspects, isOther)
 		}
-		return slices.ContainsFunc(o.Episodes, mayHaveErased) || slices.ContainsFunc(l.branches, sharesLoss)
+		return a.repairs[restore].mayHaveOtherCause(o.Episodes, fault) || slices.ContainsFunc(l.branches, sharesLoss)
 	}
 	for _, b := range l.branches {
 		if !slices.ContainsFunc(b.suspects, isOwn) {
@@ -114,6 +133,6 @@ func hasUnclearCause(o *experiments.Observation, system, fault string) bool {
 		}
 	}
 	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
-		return slices.ContainsFunc(left.repairsOf(at), func(restore int) bool { return l.gaps[restore].To > 0 && hasOtherCause(restore) })
+		return slices.ContainsFunc(a.repairsOf(at), func(restore int) bool { return l.gaps[restore].To > 0 && hasOtherCause(restore) })
 	})
 }

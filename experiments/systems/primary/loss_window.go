@@ -60,6 +60,11 @@ func killsLater(p *experiments.Episode) bool {
 	return p.As != nil && p.As.Kind.Gradual && p.As.Kind.Downs
 }
 
+// stopsAtOnce tells whether an episode stops its targets when it begins, as a crash or a pause does.
+func stopsAtOnce(p *experiments.Episode) bool {
+	return p.As != nil && !p.As.Kind.Gradual && p.As.Kind.Downs
+}
+
 // losses is what a store has lost in a run.
 type losses struct {
 	branches []lostBranch

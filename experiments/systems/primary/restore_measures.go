@@ -13,6 +13,8 @@ import (
 	"nines/workloads/measure"
 )
 
+const restoreTimeName = "restore-time"
+
 // measuresOfRestores are those of whether and when missing data came back.
 func measuresOfRestores() []*experiments.Measure {
 	return []*experiments.Measure{
@@ -21,12 +23,12 @@ func measuresOfRestores() []*experiments.Measure {
 			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. The check is violated if " +
 				"there was no readable backup, or if a permanent fault makes the backups unreachable. It is undecided if the run ends before the restore " +
 				"has finished, or while no primary can be elected. The measures `lost` and `rpo` tell how much data the restore did not recover."},
-		{Name: "restore-time", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Recovery, Whole: true,
+		{Name: restoreTimeName, Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Recovery, Whole: true,
 			Evaluate: restoreSpells,
 			Values: func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
 				return measures.Ended(restoreSpells(o, args))
 			},
-			Clause:  "the data of SYSTEM was restored VALUE after fault FAULT",
+			Clause:  "the time to restore the data of SYSTEM after fault FAULT was VALUE",
 			Label:   "time from FAULT until the data of SYSTEM is restored",
 			Title:   "time to restore the data",
 			Example: "restore-time(store, oops)",
@@ -75,13 +77,18 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 				counted[i] = true
 			}
 		}
-		isUnknown := !left.known && at.Next == sim.Never
-		startedEmpty := left.emptied > at.From && left.emptied <= at.Next
-		if repairs == nil && (isUnknown || startedEmpty) {
+		if repairs == nil && left.endsWithoutData(at) {
 			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(at.From)})
 		}
 	}
 	return q
+}
+
+// endsWithoutData tells whether a store without backups started empty before the fault's next strike, or
+// whether this is the last strike and the run ends before it is known which data survives.
+func (a *account) endsWithoutData(at measures.Strike) bool {
+	startedEmpty := a.emptied > at.From && a.emptied <= at.Next
+	return startedEmpty || !a.known && at.Next == sim.Never
 }
 
 // repairsOf returns the indexes of the periods with missing data that a strike may have caused or
@@ -119,12 +126,12 @@ func (r *repair) countedFrom(at measures.Strike) sim.Time {
 }
 
 // window returns the data loss window of a strike, given the writes that the restore left out. It ends when
-// the last copy went, or with the last of those writes if that is later. A pause that came before the
-// erasure ends it sooner.
+// the last copy went, or with the last of those writes if that is later. A fault that stopped the process
+// before the first erasure, such as a pause, ends it sooner.
 func (r *repair) window(at measures.Strike, gap measure.Window) time.Duration {
-	end := r.erased
-	isPause := at.From < r.struck && r.countedFrom(at) == at.From && at.From > gap.From
-	if r.erased == 0 || isPause {
+	end, cause := r.erased, r.slowCause(at.From)
+	stoppedFirst := cause != nil && stopsAtOnce(cause.Episode) && gap.From < at.From && at.From < r.struck
+	if r.erased == 0 || stoppedFirst {
 		end = at.From
 	}
 	return max(end, gap.To).Sub(min(end, gap.From))

@@ -81,7 +81,7 @@ var major = []entry{
 	{code: AssumedRestart, text: "The estimate assumes that {names} is restarted {1} after the repair (--rescue), to close its connections."},
 	{
 		code: UnclearLossCause, direction: Pessimistic,
-		text:   "The RPO of fault {names} may be too long: it counts writes that \"{1}\" may have lost for another reason.",
+		text:   "The {2} of fault {names} may be too long: it counts data that \"{1}\" may have lost for another reason.",
 		remedy: "Compare with a run without this fault.",
 	},
 	{
