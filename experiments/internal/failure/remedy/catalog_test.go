@@ -73,6 +73,8 @@ func TestEachEntryApplies(t *testing.T) {
 		{"{kind: sqs, settings: {VisibilityTimeout: 900}, calls: [worker]}", "crash: each(worker)", "quicker-redelivery"},
 		{"{kind: rabbitmq, calls: [worker]}", "crash: each(worker)", "quicker-heartbeat smaller-prefetch"},
 		{"{kind: service, machines: 3, proxy: envoy, forward: {retry-on: [connect]}}", "kill: each(it)", "concurrent-retries"},
+		{"{kind: service, supervisor: 1s}", "pause: it", "restart-hung"},
+		{"{kind: redis, replicas: 1, supervisor: {}}", "pause: it", "restart-hung"},
 		{"{kind: sharded}", machines, "replicas coordinators"},
 	} {
 		got := applicable(t, reg, fmt.Sprintf(threeZones, c.system, c.fault))

@@ -54,7 +54,14 @@ func (d design) decode(file *experiments.File, overlay []document.Entry) (design
 
 // keysOf returns the keys of a system, with its defaults and those that its product gives it.
 func keysOf(p *experiments.Placed) *document.Node {
-	return document.NewMap(param.Print(p.Options.Params())...)
+	return document.NewMap(param.Print(paramsOf(p))...)
+}
+
+// paramsOf returns the keys of a system's kind, and those of every kind whose names it leaves free.
+func paramsOf(p *experiments.Placed) []param.Param {
+	own := p.Options.Params()
+	isTaken := func(common param.Param) bool { return len(param.Only(own, common.Name)) > 0 }
+	return slices.Concat(own, slices.DeleteFunc(p.CommonParams(), isTaken))
 }
 
 // balancersOf returns where the load balancers of a system are.

@@ -31,6 +31,15 @@
   when: zones = 1 and machines < 3 and shares-machines = false
   machines: 3
 
+# A restart policy acts only when the process exits.
+- id: restart-hung
+  title: Restart ${system} after 30s without a response
+  against: [machine]
+  when: fault = pause and key(supervisor.delay) != unset and key(supervisor.hung-after) = unset and key(deploy) = unset
+  first: true
+  keys: {supervisor: {hung-after: 30s}}
+  caution: This needs a watchdog, and a process that is only busy may then be restarted too.
+
 # The zone has more than its even share.
 - id: spread
   title: Spread ${system} over ${zones min machines} zones

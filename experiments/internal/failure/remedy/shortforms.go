@@ -9,7 +9,7 @@ import (
 // keepingShortForms completes the keys of an entry. A map replaces a plain value as a whole, so
 // {max-age: 1m} would otherwise take the size from pool: 30.
 func (s *subject) keepingShortForms(keys *document.Node) *document.Node {
-	written, takes := s.design.tree().Get("systems").Get(s.system.Name), param.Value{Inner: s.system.Options.Params()}
+	written, takes := s.design.tree().Get("systems").Get(s.system.Name), param.Value{Inner: paramsOf(s.system)}
 	for _, key := range s.path {
 		written, takes = written.Get(key), valueAt(takes, key)
 	}

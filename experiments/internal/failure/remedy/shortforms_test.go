@@ -17,6 +17,7 @@ func TestARemedyKeepsAShortForm(t *testing.T) {
 		{"{kind: service, calls: {worker: {pool: 30}}}", "calls worker", "{pool: {max-age: 1m}}", "{pool: {size: 30, max-age: 1m}}"},
 		{"{kind: mysql, replicas: 2, route: dns}", "", "{route: {ttl: 5s}}", "{route: {kind: dns, ttl: 5s}}"},
 		{"{kind: service, machines: 3, check: 1m}", "", "{check: {interval: 2s}}", "{check: {interval: 2s}}"},
+		{"{kind: service, supervisor: 5s}", "", "{supervisor: {hung-after: 30s}}", "{supervisor: {start: 5s, hung-after: 30s}}"},
 	} {
 		file := scenariotest.Decode(t, reg, fmt.Sprintf(threeZones, c.system, "crash: a"))
 		d, err := designOf(file, file.Variants[0], reg)
