@@ -64,7 +64,7 @@ func (l *leak) Strike(w *experiments.World, _ *experiments.Fault, targets [][]no
 		p := &leaking{leak: l, machine: m, engine: e, killed: killed, kind: e.Kind("leak"), cause: e.Cause()}
 		p.draws.fill, p.draws.restart = e.Key("leak.fill", entity), e.Key("leak.restart", entity)
 		end := m.Host(p)
-		if m.Up() {
+		if isRunning := m.Up() || m.Node.Up(); isRunning { // a kubelet restarts a pod while an earlier kill is in force
 			p.Restarted()
 		}
 		return func() {

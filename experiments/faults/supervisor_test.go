@@ -55,3 +55,16 @@ func TestSupervisorYieldsToKubelets(t *testing.T) {
 		t.Errorf("the idle key gets no warning: %q", warnings)
 	}
 }
+
+// The second occurrence begins while the restart time of the first is still running, but the kubelet has
+// restarted the pod. It is killed at 10s and at 40s, and the second restart waits out a back-off of 10s.
+func TestLeakRecursInARestartedPod(t *testing.T) {
+	const text = `
+systems: {app: {kind: service, machines: 1, deploy: {start: 5s}}}
+load: {users: {calls: app, open: 50/s, deadline: 50ms}}
+faults: {oom: {leak: app, fills: 10s, restart: %s, at: 0s, for: 15s, every: 30s, until: 50s}}
+measure: {from: 0s, to: 100s}`
+	for _, restart := range []string{"1s", "1m"} {
+		scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(text, restart), "yield(users) >= 76%; yield(users) <= 81%")
+	}
+}
