@@ -54,7 +54,7 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	if e.empty[id] {
+	if s.noteFurtherDamage(); e.empty[id] {
 		return
 	}
 	if e.recent != nil && e.recent[0].at < s.soundAt {

@@ -80,5 +80,6 @@ func (s *store) delete(d *deletion) bool {
 	if s.damage == nil && !m.Damaged() {
 		s.deleted, s.before = s.World.Engine.Now(), s.holdings(m)
 	}
+	s.noteFurtherDamage()
 	return m.Delete(d.share, d.silent)
 }

@@ -1,7 +1,6 @@
 package primary
 
 import (
-	"cmp"
 	"slices"
 
 	"nines/experiments"
@@ -89,10 +88,10 @@ func unclearCauses(o *experiments.Observation, system string) (all caveat.List) 
 	return all
 }
 
-// mayHaveOtherCause tells whether an episode of another fault began in time to erase the data.
+// mayHaveOtherCause tells whether an episode of another fault began in time to destroy some of the data.
 func (r *repair) mayHaveOtherCause(episodes []*experiments.Episode, fault string) bool {
 	return slices.ContainsFunc(episodes, func(p *experiments.Episode) bool {
-		return p.Fault != fault && !p.Missed && r.mayFollow(p.From) && p.From <= r.from
+		return p.Fault != fault && !p.Missed && r.mayFollow(p.From) && p.From <= max(r.from, r.hitAgain)
 	})
 }
 
@@ -102,8 +101,8 @@ func (a *account) hasUnclearRestoreTime(o *experiments.Observation, fault string
 		if repairs := a.repairsOf(at); repairs != nil {
 			return slices.ContainsFunc(repairs, hasOtherCause)
 		}
-		unrepaired := repair{from: cmp.Or(a.emptied, o.End)}
-		return a.endsWithoutData(at) && unrepaired.mayHaveOtherCause(o.Episodes, fault)
+		since, isLeft := a.leftWithoutData(at, o.End)
+		return isLeft && (&repair{from: since}).mayHaveOtherCause(o.Episodes, fault)
 	})
 }
 

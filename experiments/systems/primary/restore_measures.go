@@ -42,8 +42,8 @@ func restored(o *experiments.Observation, args experiments.Arguments) experiment
 	system := args["system"]
 	left, q := accountOf(o, system), experiments.Quantity{Unit: experiments.Judgement}
 	switch last := len(left.repairs) - 1; {
-	case left.emptied > 0:
-		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.emptied)
+	case left.emptied != nil:
+		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.emptied[0])
 	case !left.damaged && left.known:
 		q.Verdict = experiments.Holds
 	case !left.damaged || last < 0:
@@ -77,18 +77,35 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 				counted[i] = true
 			}
 		}
-		if repairs == nil && left.endsWithoutData(at) {
-			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(at.From)})
+		if since, isLeft := left.leftWithoutData(at, o.End); repairs == nil && isLeft {
+			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(left.struckAt(o, args["fault"], at, since))})
 		}
 	}
 	return q
 }
 
-// endsWithoutData tells whether a store without backups started empty before the fault's next strike, or
-// whether this is the last strike and the run ends before it is known which data survives.
-func (a *account) endsWithoutData(at measures.Strike) bool {
-	startedEmpty := a.emptied > at.From && a.emptied <= at.Next
-	return startedEmpty || !a.known && at.Next == sim.Never
+// leftWithoutData returns when a store without backups started empty between a strike and the next. After
+// the last strike, it is the end of the run if it is not known by then which data survives.
+func (a *account) leftWithoutData(at measures.Strike, end sim.Time) (since sim.Time, isLeft bool) {
+	if i := slices.IndexFunc(a.emptied, func(t sim.Time) bool { return at.From < t && t <= at.Next }); i >= 0 {
+		return a.emptied[i], true
+	}
+	return end, !a.known && at.Next == sim.Never
+}
+
+// struckAt returns when a strike took effect that left the store without data by some time. A leak does so
+// when it kills the last primary.
+func (a *account) struckAt(o *experiments.Observation, fault string, at measures.Strike, by sim.Time) sim.Time {
+	isLeak := func(p *experiments.Episode) bool { return p.Fault == fault && p.From == at.From && killsLater(p) }
+	if !slices.ContainsFunc(o.Episodes, isLeak) {
+		return at.From
+	}
+	for _, reign := range slices.Backward(a.reigns) {
+		if reign.From < by {
+			return max(at.From, min(reign.To, by))
+		}
+	}
+	return at.From
 }
 
 // repairsOf returns the indexes of the periods with missing data that a strike may have caused or

@@ -26,7 +26,7 @@ type restores struct {
 	before  map[protocol.Part]bool  // what the store had then
 	sound   *protocol.Member        // the last primary that lacked nothing
 	soundAt sim.Time                // when it was last seen so
-	emptied sim.Time                // when a store without copies first began again with no data; 0: never
+	emptied []sim.Time              // each time that a store without copies began again with no data
 	repairs []repair
 
 	erasures erasures
@@ -38,6 +38,7 @@ type repair struct {
 	struck   sim.Time               // when the deletion came, or the first copy of the data went; 0 if unknown
 	erased   sim.Time               // the same for the last copy
 	before   map[protocol.Part]bool // what the store had then
+	hitAgain sim.Time               // of the last deletion or erasure while the data was missing; 0 is none
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
 	log      []uint64               // the IDs of the writes that it had executed by then
@@ -142,6 +143,13 @@ func (s *store) holdings(m *protocol.Member) (parts map[protocol.Part]bool) {
 		parts, _ = m.Holds()
 	}
 	return parts
+}
+
+// noteFurtherDamage notes a deletion or an erasure, if data is missing already.
+func (s *store) noteFurtherDamage() {
+	if s.damage != nil {
+		s.repairs[len(s.repairs)-1].hitAgain = s.World.Engine.Now()
+	}
 }
 
 // hearOperator notes that the restore has begun, or has failed.

@@ -189,8 +189,8 @@ func (s *store) promote(id nodes.ID, epoch protocol.Epoch) {
 	if s.World.Scenario.KeepsHistories() {
 		s.terms.promote(id, s.member(id), s.World.Engine.Now())
 	}
-	if s.promoted = id; s.operator == nil && s.emptied == 0 && s.latest != (protocol.Epoch{}) && s.member(id).BeganLog() {
-		s.emptied = s.World.Engine.Now()
+	if s.promoted = id; s.operator == nil && s.latest != (protocol.Epoch{}) && s.member(id).BeganLog() {
+		s.emptied = append(s.emptied, s.World.Engine.Now())
 	}
 	if epoch.Compare(s.latest) > 0 {
 		s.latest = epoch
@@ -250,7 +250,7 @@ type account struct {
 	damaged  bool // data is deleted and not restored
 	stranded bool // and no copy will ever be within reach
 	repairs  []repair
-	emptied  sim.Time // see restores
+	emptied  []sim.Time // see restores
 }
 
 // Account returns which writes have survived: those in the log of the latest
