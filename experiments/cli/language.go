@@ -22,7 +22,7 @@ func (a *app) declareLanguage(root *cobra.Command) {
 	tags := cobra.FixedCompletions([]string{string(language.English), string(language.Chinese)}, cobra.ShellCompDirectiveNoFileComp)
 	for _, command := range root.Commands() {
 		if slices.Contains(translated, command.Name()) {
-			usage := "the language of the built-in lessons, and of conclusions and figures"
+			usage := "the language of the built-in scenarios, and of conclusions and figures"
 			switch command.Name() {
 			case "year":
 				usage = "the language of the HTML report"

@@ -25,7 +25,7 @@ import (
 const yearBudget, yearRescue = inquiry.YearBudget, inquiry.Rescue
 
 // rescueHelp describes --rescue for every command that has it.
-const rescueHelp = "time an operator needs to end an overload collapse or restart a stuck service; used to bound the downtime from collapses too rare to appear in the trials"
+const rescueHelp = "time an operator needs to end an overload collapse (metastable failure) or restart a stuck service; used to bound the downtime from collapses too rare to appear in the simulation"
 
 // yearly is one execution of the year command. The review command begins in the same way.
 type yearly struct {
@@ -84,7 +84,7 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two fast cores; more narrows the confidence intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", rescueHelp)
-	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping ahead")
+	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping the time in which nothing changes")
 	y.junit.declare(flags, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
 }

@@ -200,6 +200,9 @@ func (a *answer) footnote(shown []column, left int) {
 	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) && !computed {
 		notes = append(notes, fmt.Sprintf("the same in all %d runs", a.result.Replications))
 	}
+	if slices.ContainsFunc(shown, column.isCensored) {
+		notes = append(notes, ">: unfinished when the runs ended")
+	}
 	if few := a.rarelySeen(shown); len(few) > 0 {
 		notes = append(notes, "seen in fewer than five runs: "+strings.Join(few, ", "))
 	}
@@ -227,6 +230,12 @@ func (a *answer) remarks(shown func(experiments.Expression) bool) {
 		}
 	}
 	a.wrapped(strings.Join(notes, "; "))
+}
+
+// isCensored tells whether a column has a duration of which only a lower bound is known.
+func (c column) isCensored() bool {
+	isLowerBound := func(cell string) bool { return strings.HasPrefix(cell, ">") }
+	return c.expression.Unit() == experiments.Recovery && slices.ContainsFunc(c.cells, isLowerBound)
 }
 
 // signs are those of the intervals that are shown.

@@ -65,7 +65,7 @@ func (a *answer) theory() {
 			told = append(told, short)
 		}
 		if len(told) > 0 {
-			a.wrapped("theory: " + strings.Join(told, "; "))
+			a.wrapped("simulation against theory: " + strings.Join(told, "; "))
 		}
 		return
 	}

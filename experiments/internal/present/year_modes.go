@@ -208,7 +208,7 @@ func stressTestNotes(r *year.Result) []string {
 	case len(r.Modes) == 0:
 		return nil
 	case tested == 0:
-		return []string{"No stress test for overload collapse was run."}
+		return []string{"No stress test for overload collapse (metastable failure) was run."}
 	}
 	outcome := "no overload collapse in"
 	if collapsed > 0 {

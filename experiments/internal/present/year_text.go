@@ -338,7 +338,7 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	if undecided && !adviceInOpening {
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the confidence interval, and lowers the allowance for unobserved failures."))
 	}
-	note("95%% confidence intervals, from %s trials. More: nines explain risks", words.Grouped(y.Episodes))
+	note("95%% confidence intervals, from %s trials (simulated incidents). More: nines explain risks", words.Grouped(y.Episodes))
 	return notes
 }
 

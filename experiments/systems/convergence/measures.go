@@ -40,7 +40,7 @@ func Measures() []*experiments.Measure {
 			Example: "unrepaired(store)",
 			Doc:     "How many keys differ between replicas at the end of the run."},
 		{Name: "convergence", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Recovery, Whole: true, Evaluate: convergence, Values: convergenceTimes,
-			Clause:  "the time from the end of FAULT until the replicas of SYSTEM converge was VALUE",
+			Clause:  "the convergence time of SYSTEM after the end of fault FAULT was VALUE",
 			Label:   "time from the end of FAULT until the replicas of SYSTEM converge",
 			Title:   "time until the replicas converge",
 			Example: "convergence(store, cut)",

@@ -31,6 +31,7 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.ShortRuns:      {"10s", "In a longer run, a queue may keep growing."},
 	caveat.RulesNotJudged: {"year"},
 
+	caveat.UnclearLossCause:  {"db", "restore time"},
 	caveat.OtherArchitecture: {"cluster-enabled", "Redis Cluster"},
 }
 

@@ -69,7 +69,7 @@ var sentences = [][2]string{
 	{"store.A1 is down already", "store.A1 已经宕机"},
 	{"balancer: rto", "balancer：恢复服务"}, // the variant, not the role
 	{"1 variant", "1 个方案"}, // in the label of a fault's row, if the name does not fit
-	{"theory: 3 of 3 formulas agree", "理论：3 个解析解中 3 个一致"},
+	{"simulation against theory: 3 of 3 formulas agree", "仿真与理论对比：3 个解析解中 3 个一致"},
 	{"calls(users, failed), 0 to 2000, run 0 of each variant, 0s to 46m", "各方案首次运行中的 calls(users, failed)，范围 0 至 2000，时间 0s 至 46m"},
 	{"line 1: this is not UTF-8; save the file as UTF-8", "第 1 行：文件的编码不是 UTF-8；请以 UTF-8 编码重新保存"},
 	{`line 5: no key; "：" is a full-width character: type the ASCII ": " instead`, "第 5 行：no key；“：”是全角字符：请改用半角的“: ”"},
