@@ -94,6 +94,18 @@ func TestEachEntryApplies(t *testing.T) {
 	}
 }
 
+func TestAWatchdogNeedsAHungProcessWithoutARestartLimit(t *testing.T) {
+	for _, system := range []string{
+		"{kind: service}",
+		"{kind: service, supervisor: {attempts: 3}}",
+		"{kind: service, on: worker, calls: [neighbour]}\n  neighbour: {kind: service, on: worker, supervisor: {}}",
+	} {
+		if got := applicable(t, systems.Builtin(), fmt.Sprintf(threeZones, system, "pause: it")); slices.Contains(got, "restart-hung") {
+			t.Errorf("%s gets %s", system, got)
+		}
+	}
+}
+
 // applicable returns the entries that change a design, if its fault does some lasting harm and
 // loses data, and each system keeps two and a half machines busy.
 func applicable(t *testing.T, reg *experiments.Registry, text string) (ids []string) {

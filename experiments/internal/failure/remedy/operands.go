@@ -111,6 +111,9 @@ func (s *subject) operand(token string) string {
 			return f.Kind.Name
 		}
 		return unset
+	case "is-target":
+		names := func(fault string) bool { return slices.Contains(d.systemsOf(fault), s.system.Name) }
+		return strconv.FormatBool(slices.ContainsFunc(s.cause.faults, names))
 	case "threads":
 		return cmp.Or(yamledit.Spelled(s.keys.Get("threads")), unset)
 	}

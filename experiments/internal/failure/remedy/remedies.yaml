@@ -31,14 +31,16 @@
   when: zones = 1 and machines < 3 and shares-machines = false
   machines: 3
 
-# A restart policy acts only when the process exits.
+# A restart policy acts only when the process exits. A year cannot be estimated with a limit on restarts.
 - id: restart-hung
-  title: Restart ${system} after 30s without a response
+  title: Let a watchdog restart ${system} after 30s without a response
   against: [machine]
-  when: fault = pause and key(supervisor.delay) != unset and key(supervisor.hung-after) = unset and key(deploy) = unset
+  when: >-
+    fault = pause and is-target = true and key(deploy) = unset and
+    key(supervisor.delay) != unset and key(supervisor.hung-after) = unset and key(supervisor.attempts) = unset
   first: true
   keys: {supervisor: {hung-after: 30s}}
-  caution: This needs a watchdog, and a process that is only busy may then be restarted too.
+  caution: A process that is only busy may then be restarted too.
 
 # The zone has more than its even share.
 - id: spread
