@@ -54,7 +54,10 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	if s.noteFurtherDamage(); e.empty[id] {
+	if r := s.noteFurtherDamage(); r != nil {
+		r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
+	}
+	if e.empty[id] {
 		return
 	}
 	if e.recent != nil && e.recent[0].at < s.soundAt {

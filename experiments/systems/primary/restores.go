@@ -145,11 +145,15 @@ func (s *store) holdings(m *protocol.Member) (parts map[protocol.Part]bool) {
 	return parts
 }
 
-// noteFurtherDamage notes a deletion or an erasure, if data is missing already.
-func (s *store) noteFurtherDamage() {
-	if s.damage != nil {
-		s.repairs[len(s.repairs)-1].hitAgain = s.World.Engine.Now()
+// noteFurtherDamage notes a deletion or an erasure in the current period with missing data, and returns
+// that period. It returns nil if nothing is missing.
+func (s *store) noteFurtherDamage() *repair {
+	if s.damage == nil {
+		return nil
 	}
+	r := &s.repairs[len(s.repairs)-1]
+	r.hitAgain = s.World.Engine.Now()
+	return r
 }
 
 // hearOperator notes that the restore has begun, or has failed.
