@@ -33,7 +33,7 @@ func partitions() []*experiments.FaultKind {
 		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
 			"A network partition: the groups cannot reach each other. Machines in the same group still can. If you "+
 				"name only one group, it is isolated from all other machines. A workload that has no site still reaches "+
-				"both sides, unless you name only one group and it calls a service behind DNS or on shared Kubernetes nodes."),
+				"both sides, unless you name only one group and the workload calls a service behind DNS or on shared Kubernetes nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
 			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach no machine outside it."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",

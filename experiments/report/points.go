@@ -155,6 +155,9 @@ func (a *answer) pointsNote(doubtful, narrow bool) {
 	if slices.ContainsFunc(a.result.Variants, open) {
 		notes = append(notes, a.style.glyphs().undecided+": undecided, more runs may decide it")
 	}
+	if a.isCensored(a.primary()) {
+		notes = append(notes, censoredNote)
+	}
 	if doubtful {
 		notes = append(notes, "some CIs may be too narrow")
 	}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -200,8 +201,8 @@ func (a *answer) footnote(shown []column, left int) {
 	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) && !computed {
 		notes = append(notes, fmt.Sprintf("the same in all %d runs", a.result.Replications))
 	}
-	if slices.ContainsFunc(shown, column.isCensored) {
-		notes = append(notes, ">: unfinished when the runs ended")
+	if slices.ContainsFunc(shown, func(c column) bool { return a.isCensored(c.expression) }) {
+		notes = append(notes, censoredNote)
 	}
 	if few := a.rarelySeen(shown); len(few) > 0 {
 		notes = append(notes, "seen in fewer than five runs: "+strings.Join(few, ", "))
@@ -232,10 +233,14 @@ func (a *answer) remarks(shown func(experiments.Expression) bool) {
 	a.wrapped(strings.Join(notes, "; "))
 }
 
-// isCensored tells whether a column has a duration of which only a lower bound is known.
-func (c column) isCensored() bool {
-	isLowerBound := func(cell string) bool { return strings.HasPrefix(cell, ">") }
-	return c.expression.Unit() == experiments.Recovery && slices.ContainsFunc(c.cells, isLowerBound)
+const censoredNote = ">: unfinished when the runs ended"
+
+// isCensored tells whether a duration has only a lower bound in some variant.
+func (a *answer) isCensored(e experiments.Expression) bool {
+	return e.Unit() == experiments.Recovery && slices.ContainsFunc(a.result.Variants, func(v run.Variant) bool {
+		m, _ := v.Metric(e.Text)
+		return m.Runs > 0 && math.IsInf(m.Interval.Value, 1)
+	})
 }
 
 // signs are those of the intervals that are shown.

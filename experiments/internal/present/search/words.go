@@ -19,7 +19,7 @@ func split(text string) (words []string) {
 			for i := range n - 1 {
 				words = append(words, string(runes[i:i+2]))
 			}
-		} else if isLetter(runes[0]) {
+		} else if isAlphanumeric(runes[0]) {
 			words = append(words, string(runes[:n]))
 		}
 		runes = runes[n:]
@@ -28,9 +28,9 @@ func split(text string) (words []string) {
 }
 
 // sameClass reports whether two runes are both Chinese characters, both other letters or digits, or both separators.
-func sameClass(a, b rune) bool { return isLetter(a) == isLetter(b) && isHan(a) == isHan(b) }
+func sameClass(a, b rune) bool { return isAlphanumeric(a) == isAlphanumeric(b) && isHan(a) == isHan(b) }
 
-func isLetter(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 func isHan(r rune) bool { return r > unicode.MaxLatin1 && unicode.Is(unicode.Han, r) }
 
