@@ -54,7 +54,7 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	if r := s.noteFurtherDamage(); r != nil {
+	if r := s.noteFurtherDamage(); r != nil && id == s.promoted { // a standby's loss does not delay the restore
 		r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
 	}
 	if e.empty[id] {

@@ -73,7 +73,7 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 		repairs := left.repairsOf(at)
 		for _, i := range repairs {
 			if r := &left.repairs[i]; !counted[i] {
-				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(r.countedFrom(at)), Ended: r.to != sim.Never})
+				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(r.countedFrom(args["fault"], at)), Ended: r.to != sim.Never})
 				counted[i] = true
 			}
 		}
@@ -121,7 +121,8 @@ func (a *account) repairsOf(at measures.Strike) (indexes []int) {
 	return indexes
 }
 
-// slowCause returns the one that began at some time, or nil.
+// slowCause returns the one that began at some time, or nil. It may be of another fault, because a fault
+// that strikes at the same instant cannot be ruled out either.
 func (r *repair) slowCause(began sim.Time) *slowCause {
 	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.From == began }); i >= 0 {
 		return &r.slowCauses[i]
@@ -134,10 +135,13 @@ func (r *repair) mayFollow(began sim.Time) bool {
 	return r.struck <= began || r.slowCause(began) != nil
 }
 
-// countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process.
-func (r *repair) countedFrom(at measures.Strike) sim.Time {
-	if c := r.slowCause(at.From); c != nil && killsLater(c.Episode) {
-		return c.erased
+// countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process;
+// another fault that begins at the same instant does not.
+func (r *repair) countedFrom(fault string, at measures.Strike) sim.Time {
+	for _, c := range r.slowCauses {
+		if c.Fault == fault && c.From == at.From && killsLater(c.Episode) {
+			return c.erased
+		}
 	}
 	return at.From
 }
