@@ -94,10 +94,11 @@ func TestEachEntryApplies(t *testing.T) {
 	}
 }
 
-func TestAWatchdogNeedsAHungProcessWithoutARestartLimit(t *testing.T) {
+func TestAWatchdogIsOnlyForASingleHungProcess(t *testing.T) {
 	for _, system := range []string{
 		"{kind: service}",
 		"{kind: service, supervisor: {attempts: 3}}",
+		"{kind: service, machines: 2, supervisor: {}}",
 		"{kind: service, on: worker, calls: [neighbour]}\n  neighbour: {kind: service, on: worker, supervisor: {}}",
 	} {
 		if got := applicable(t, systems.Builtin(), fmt.Sprintf(threeZones, system, "pause: it")); slices.Contains(got, "restart-hung") {

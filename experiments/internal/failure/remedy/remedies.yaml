@@ -31,12 +31,13 @@
   when: zones = 1 and machines < 3 and shares-machines = false
   machines: 3
 
-# A restart policy acts only when the process exits. A year cannot be estimated with a limit on restarts.
+# A restart policy acts only when the process exits. With several machines, a health check or a failover is
+# quicker. A year cannot be estimated with a limit on restarts.
 - id: restart-hung
   title: Let a watchdog restart ${system} after 30s without a response
   against: [machine]
   when: >-
-    fault = pause and is-target = true and key(deploy) = unset and
+    fault = pause and is-target = true and machines = 1 and key(deploy) = unset and
     key(supervisor.delay) != unset and key(supervisor.hung-after) = unset and key(supervisor.attempts) = unset
   first: true
   keys: {supervisor: {hung-after: 30s}}
