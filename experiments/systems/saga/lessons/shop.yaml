@@ -1,5 +1,5 @@
 title: Order, stock and payment, while things fail
-conclusion: "Plain calls charged {calls: repeated(pay)} orders twice and left {calls: stuck(orders)} unfinished. A saga oversold {saga: oversold(stock)} items. With idempotency keys and an outbox, it left {keys: stuck(orders)} orders unfinished."
+conclusion: "Plain calls charged {calls: repeated(pay)} orders twice and left {calls: stuck(orders)} half done. A saga oversold {saga: oversold(stock)} items. With idempotency keys and an outbox, it left {keys: stuck(orders)} orders half done."
 lesson: |
   An order reserves an item, charges the user, and tells the warehouse through a
   queue. Three things go wrong, one after another: a partition isolates the stock
