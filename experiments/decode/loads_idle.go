@@ -35,8 +35,8 @@ func (g *loading) idleReads(f *document.Fields) []param.Param {
 	return []param.Param{reads}
 }
 
-// resendless are the options of a system whose clients never send one request to two machines.
-type resendless interface{ IgnoresPatience() }
+// resendless are the options of a system whose clients may never send one request to two machines.
+type resendless interface{ IgnoresPatience() bool }
 
 // idlePatience says why the key patience has no effect, or returns "".
 func (g *loading) idlePatience() string {
@@ -44,10 +44,10 @@ func (g *loading) idlePatience() string {
 	if callee == nil || l.Policies.Backup != "" { // the clients of the fallback system may use it
 		return ""
 	}
-	switch _, ignores := callee.Options.(resendless); {
+	switch options, mayIgnore := callee.Options.(resendless); {
 	case l.Pinned:
 		return "pinned clients never try a second machine"
-	case ignores:
+	case mayIgnore && options.IgnoresPatience():
 		return "the clients of " + strconv.Quote(l.Calls) + " do not resend a slow request to another machine"
 	case sendsOnlyWrites(l):
 		return "only reads are resent to another machine, and this workload sends none"
@@ -55,8 +55,11 @@ func (g *loading) idlePatience() string {
 	return ""
 }
 
-// sendsOnlyWrites tells whether an open or closed workload certainly sends no read.
+// sendsOnlyWrites tells whether a workload certainly sends no read.
 func sendsOnlyWrites(l *experiments.Load) bool {
+	if len(l.Script) > 0 {
+		return !slices.ContainsFunc(l.Script, func(s workloads.Step) bool { return s.Verb == nil || !s.Verb.Mutates })
+	}
 	if l.Closed == nil && (l.Open == nil || l.Open.ReadBack != nil) {
 		return false
 	}

@@ -61,8 +61,8 @@ func (s *system) exit(id nodes.ID) {
 // Members returns the machines of all roles.
 func (s *system) Members() []nodes.ID { return s.members }
 
-// IgnoresPatience marks that a workload's key patience has no effect.
-func (*options) IgnoresPatience() {}
+// IgnoresPatience tells that a workload's key patience has no effect.
+func (*options) IgnoresPatience() bool { return true }
 
 // Port returns the NameNodes, with which every operation begins.
 func (s *system) Port() ask.Port {

@@ -59,6 +59,16 @@ func (o *options) checkPlace(at protocol.Level) error {
 	return nil
 }
 
+// IgnoresPatience tells whether a workload's key patience has no effect, because a load balancer or a DNS
+// record chooses the machine for every read.
+func (o *options) IgnoresPatience() bool {
+	isResolved := o.route.kind == "balancer" || o.route.kind == "dns"
+	return isResolved && !o.clientsPlaceReads()
+}
+
+// clientsPlaceReads tells whether clients need a router, because some reads ask for a standby or for the primary.
+func (o *options) clientsPlaceReads() bool { return o.levelled || o.readsAt > protocol.AtAny }
+
 // router is a client with sessions of their own for each place that reads go to.
 type router struct {
 	usual   protocol.Level

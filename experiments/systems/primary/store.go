@@ -87,7 +87,7 @@ func (s *store) Port() ask.Port {
 	port := s.Servers.Port()
 	port.Led, port.ReadAny, port.GivesUp = true, s.options.ReadAny, s.givesUp()
 	port.Follows = !s.parameters.BindsConnections()
-	if p := s.parameters; p.levelled || p.readsAt > protocol.AtAny {
+	if p := s.parameters; p.clientsPlaceReads() {
 		port.ReadAny, port.Dialer = true, s.dial
 	} else if p.route.kind == "driver" {
 		port.Dialer = s.dial

@@ -118,8 +118,8 @@ func (f *farm) needs() (all [][]ask.Machine) {
 	return all
 }
 
-// IgnoresPatience marks that a workload's key patience has no effect.
-func (*options) IgnoresPatience() {}
+// IgnoresPatience tells that a workload's key patience has no effect.
+func (*options) IgnoresPatience() bool { return true }
 
 // Port returns the entrances: the balancers, or the machines if there is none.
 func (f *farm) Port() ask.Port {
