@@ -54,8 +54,12 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	if r := s.noteFurtherDamage(); r != nil && id == s.promoted { // a standby's loss does not delay the restore
-		r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
+	r := s.noteFurtherDamage()
+	if id == s.promoted { // erasing a standby destroys nothing that the primary has
+		s.destructions = append(s.destructions, now)
+		if r != nil {
+			r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
+		}
 	}
 	if e.empty[id] {
 		return

@@ -77,9 +77,11 @@ func (s *store) delete(d *deletion) bool {
 		return false
 	}
 	m := s.member(s.promoted)
-	if s.damage == nil && !m.Damaged() {
+	// An earlier deletion may be in the log and not yet committed. The damage then begins with that one.
+	if _, isPending := m.Holds(); s.damage == nil && !m.Damaged() && !isPending {
 		s.deleted, s.before = s.World.Engine.Now(), s.holdings(m)
 	}
 	s.noteFurtherDamage()
+	s.destructions = append(s.destructions, s.World.Engine.Now())
 	return m.Delete(d.share, d.silent)
 }

@@ -98,7 +98,7 @@ func (r *repair) mayHaveOtherCause(episodes []*experiments.Episode, fault string
 func (a *account) hasUnclearRestoreTime(o *experiments.Observation, fault string) bool {
 	hasOtherCause := func(restore int) bool { return a.repairs[restore].mayHaveOtherCause(o.Episodes, fault) }
 	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
-		if repairs := a.repairsOf(at); repairs != nil {
+		if repairs := a.repairsCausedBy(o, fault, at); len(repairs) > 0 {
 			return slices.ContainsFunc(repairs, hasOtherCause)
 		}
 		since, isLeft := a.leftWithoutData(at, o.End)

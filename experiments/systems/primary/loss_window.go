@@ -158,7 +158,7 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 			r := &left.repairs[i]
 			findsDataGone := counted[i] && r.erased > 0 && at.From > r.erased
 			if l.gaps[i].To > 0 && !findsDataGone {
-				point = max(point, r.window(at, l.gaps[i]))
+				point = max(point, r.window(args["fault"], at, l.gaps[i]))
 			}
 			counted[i] = true
 		}

@@ -34,7 +34,8 @@ func measuresOfRestores() []*experiments.Measure {
 			Example: "restore-time(store, oops)",
 			Doc: "The median time from a fault that destroys data until the store serves the restored data. It includes detection, " +
 				"download and log replay. It can be longer than the clients' recovery time (`rto`), which ends once requests succeed, even if they use other keys or find the deleted " +
-				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored)."},
+				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored). " +
+				"A fault that only delays the restore after another fault has no value."},
 	}
 }
 
@@ -70,14 +71,15 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 	left, q := accountOf(o, args["system"]), experiments.Quantity{Unit: experiments.Recovery}
 	counted := make(map[int]bool)
 	for _, at := range measures.Strikes(o, args["fault"]) {
-		repairs := left.repairsOf(at)
+		repairs := left.repairsCausedBy(o, args["fault"], at)
 		for _, i := range repairs {
 			if r := &left.repairs[i]; !counted[i] {
-				q.Spells = append(q.Spells, experiments.Spell{Length: min(r.to, o.End).Sub(r.countedFrom(args["fault"], at)), Ended: r.to != sim.Never})
+				back := r.restoredAt()
+				q.Spells = append(q.Spells, experiments.Spell{Length: min(back, o.End).Sub(r.countedFrom(args["fault"], at)), Ended: back != sim.Never})
 				counted[i] = true
 			}
 		}
-		if since, isLeft := left.leftWithoutData(at, o.End); repairs == nil && isLeft {
+		if since, isLeft := left.leftWithoutData(at, o.End); len(repairs) == 0 && isLeft {
 			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(left.struckAt(o, args["fault"], at, since))})
 		}
 	}
@@ -96,8 +98,7 @@ func (a *account) leftWithoutData(at measures.Strike, end sim.Time) (since sim.T
 // struckAt returns when a strike took effect that left the store without data by some time. A leak does so
 // when it kills the last primary.
 func (a *account) struckAt(o *experiments.Observation, fault string, at measures.Strike, by sim.Time) sim.Time {
-	isLeak := func(p *experiments.Episode) bool { return p.Fault == fault && p.From == at.From && killsLater(p) }
-	if !slices.ContainsFunc(o.Episodes, isLeak) {
+	if !isLeak(o, fault, at) {
 		return at.From
 	}
 	for _, reign := range slices.Backward(a.reigns) {
@@ -106,6 +107,12 @@ func (a *account) struckAt(o *experiments.Observation, fault string, at measures
 		}
 	}
 	return at.From
+}
+
+func isLeak(o *experiments.Observation, fault string, at measures.Strike) bool {
+	return slices.ContainsFunc(o.Episodes, func(p *experiments.Episode) bool {
+		return p.Fault == fault && p.From == at.From && killsLater(p)
+	})
 }
 
 // repairsOf returns the indexes of the periods with missing data that a strike may have caused or
@@ -121,36 +128,54 @@ func (a *account) repairsOf(at measures.Strike) (indexes []int) {
 	return indexes
 }
 
-// slowCause returns the one that began at some time, or nil. It may be of another fault, because a fault
-// that strikes at the same instant cannot be ruled out either.
-func (r *repair) slowCause(began sim.Time) *slowCause {
-	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.From == began }); i >= 0 {
+// repairsCausedBy is repairsOf without the periods in which the strike has certainly destroyed nothing.
+// The rest of another fault's restore would be a short sample, and would lower the median.
+func (a *account) repairsCausedBy(o *experiments.Observation, fault string, at measures.Strike) []int {
+	isHarmless := func(i int) bool {
+		r := &a.repairs[i]
+		if r.erased == 0 || r.slowCause(fault, at) != nil {
+			return false
+		}
+		return isLeak(o, fault, at) || at.From > r.erased && !slices.Contains(a.destructions, at.From)
+	}
+	return slices.DeleteFunc(a.repairsOf(at), isHarmless)
+}
+
+// slowCause returns the one that is a strike of a fault, or nil.
+func (r *repair) slowCause(fault string, at measures.Strike) *slowCause {
+	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.Fault == fault && c.From == at.From }); i >= 0 {
 		return &r.slowCauses[i]
 	}
 	return nil
 }
 
-// mayFollow tells whether a fault that began at some time was not too early to cause the damage.
+// mayFollow tells whether a fault that began at some time was not too early to cause the damage. One that
+// began at the same instant as a slow cause cannot be ruled out either.
 func (r *repair) mayFollow(began sim.Time) bool {
-	return r.struck <= began || r.slowCause(began) != nil
+	return r.struck <= began || slices.ContainsFunc(r.slowCauses, func(c slowCause) bool { return c.From == began })
 }
 
-// countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process;
-// another fault that begins at the same instant does not.
+// countedFrom returns when the time to restore begins for a strike. A leak strikes when it kills the process.
 func (r *repair) countedFrom(fault string, at measures.Strike) sim.Time {
-	for _, c := range r.slowCauses {
-		if c.Fault == fault && c.From == at.From && killsLater(c.Episode) {
-			return c.erased
-		}
+	if c := r.slowCause(fault, at); c != nil && killsLater(c.Episode) {
+		return c.erased
 	}
 	return at.From
+}
+
+// restoredAt returns when the data was back, or sim.Never.
+func (r *repair) restoredAt() sim.Time {
+	if r.isForGood {
+		return sim.Never
+	}
+	return r.to
 }
 
 // window returns the data loss window of a strike, given the writes that the restore left out. It ends when
 // the last copy went, or with the last of those writes if that is later. A fault that stopped the process
 // before the first erasure, such as a pause, ends it sooner.
-func (r *repair) window(at measures.Strike, gap measure.Window) time.Duration {
-	end, cause := r.erased, r.slowCause(at.From)
+func (r *repair) window(fault string, at measures.Strike, gap measure.Window) time.Duration {
+	end, cause := r.erased, r.slowCause(fault, at)
 	stoppedFirst := cause != nil && stopsAtOnce(cause.Episode) && gap.From < at.From && at.From < r.struck
 	if r.erased == 0 || stoppedFirst {
 		end = at.From

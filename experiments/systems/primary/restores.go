@@ -29,7 +29,8 @@ type restores struct {
 	emptied []sim.Time              // each time that a store without copies began again with no data
 	repairs []repair
 
-	erasures erasures
+	erasures     erasures
+	destructions []sim.Time // of each deletion, and each erasure of the latest primary
 }
 
 // repair is one period with missing data.
@@ -44,6 +45,7 @@ type repair struct {
 	log      []uint64               // the IDs of the writes that it had executed by then
 
 	slowCauses []slowCause
+	isForGood  bool // a store without backups started empty at the time to, so the data never came back
 }
 
 // addReplicas adds the members, in the order in which their sites are written.
@@ -103,8 +105,11 @@ func (s *store) lookForDamage() {
 		s.repairs = append(s.repairs, s.newRepair(m))
 		s.deleted, s.before = 0, nil
 	case !m.Damaged() && s.damage != nil:
-		s.World.Over(s.damage)
 		r := &s.repairs[len(s.repairs)-1]
+		r.isForGood = s.emptied != nil && s.emptied[len(s.emptied)-1] >= r.from
+		if !r.isForGood {
+			s.World.Over(s.damage)
+		}
 		s.damage, r.to, r.parts = nil, now, s.holdings(m)
 		if s.World.Scenario.KeepsHistories() {
 			r.log = m.Writes()
@@ -166,6 +171,7 @@ func (s *store) hearOperator(event *nodes.Event) {
 // accountForDamage says what is left of data that was deleted, or lost with all disks.
 func (s *store) accountForDamage(left *account, best *protocol.Member) {
 	left.repairs, left.damaged, left.emptied = s.repairs, s.damage != nil, s.emptied
+	left.destructions = s.destructions
 	if s.exposed && best != nil {
 		_, left.damaged = best.Holds()
 	}

@@ -250,7 +250,8 @@ type account struct {
 	damaged  bool // data is deleted and not restored
 	stranded bool // and no copy will ever be within reach
 	repairs  []repair
-	emptied  []sim.Time // see restores
+
+	emptied, destructions []sim.Time // see restores
 }
 
 // Account returns which writes have survived: those in the log of the latest
