@@ -30,10 +30,10 @@ type slowCause struct {
 	erased sim.Time
 }
 
-// watchDisks reports each replica that gets an empty disk.
+// watchDisks reports each replica or backup machine that gets an empty disk.
 func (s *store) watchDisks() {
 	s.erasures.empty = make(map[nodes.ID]bool)
-	for _, id := range s.All {
+	for _, id := range slices.Concat(s.All, s.keepers) {
 		d := s.World.Cluster.Node(id).Disk()
 		wipes := d.Wipes()
 		d.Watch(func() {
@@ -54,12 +54,12 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	r := s.noteFurtherDamage()
-	if id == s.promoted { // erasing a standby destroys nothing that the primary has
-		s.destructions = append(s.destructions, now)
-		if r != nil {
-			r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
-		}
+	if s.destructions = append(s.destructions, now); slices.Contains(s.keepers, id) {
+		return
+	}
+	primaryKeepsData := id != s.promoted && !e.empty[s.promoted]
+	if r := s.noteFurtherDamage(); r != nil && !primaryKeepsData {
+		r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
 	}
 	if e.empty[id] {
 		return

@@ -35,6 +35,7 @@ func measuresOfRestores() []*experiments.Measure {
 			Doc: "The median time from a fault that destroys data until the store serves the restored data. It includes detection, " +
 				"download and log replay. It can be longer than the clients' recovery time (`rto`), which ends once requests succeed, even if they use other keys or find the deleted " +
 				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored). " +
+				"A failover or a restart that undoes a deletion counts as a restore; `rpo` tells which writes it loses. " +
 				"A fault that only delays the restore after another fault has no value."},
 	}
 }

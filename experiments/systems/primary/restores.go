@@ -30,7 +30,7 @@ type restores struct {
 	repairs []repair
 
 	erasures     erasures
-	destructions []sim.Time // of each deletion, and each erasure of the latest primary
+	destructions []sim.Time // of each deletion, and each erasure of a replica or a backup
 }
 
 // repair is one period with missing data.
