@@ -1,5 +1,5 @@
 title: One of two NameNodes is paused. What if it wakes up?
-conclusion: 'Without fencing, the old NameNode caused {none: lost-writes(fs)} lost writes. Epochs prevented that, but {epochs: stale(old)} of the reads at its site were stale. When it was killed first ("fenced"), {fenced: stale(old)} were.'
+conclusion: 'Without fencing, the old NameNode caused {none: lost-writes(fs)} lost writes. Epochs prevented that, but {epochs: stale(old)} of its site''s reads were stale, and {fenced: stale(old)} if it was killed ("fenced").'
 lesson: |
   The active NameNode freezes for 15 s, as in a long garbage collection. Its
   failover controller declares it unhealthy after 3 s (45 s in HDFS) and frees the

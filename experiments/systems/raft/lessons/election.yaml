@@ -1,5 +1,5 @@
 title: The leader crashes. How long does the election take?
-conclusion: 'With election timeouts of 150 to 300 ms ("usual"), the median time without a leader was {usual: recovery(no-leader)}. Nearly equal timeouts caused split votes, and raised that to {nearly-equal: recovery(no-leader)}.'
+conclusion: 'With election timeouts of 150 to 300 ms ("usual"), the median time without a leader was {usual: recovery(no-leader)}. With nearly equal timeouts, split votes made it {nearly-equal: recovery(no-leader)}.'
 lesson: |
   The leader of a Raft group sends heartbeats. A member that hears none until its
   timeout becomes a candidate and requests votes. Each member has one vote in a
