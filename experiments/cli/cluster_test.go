@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"nines/experiments/cli"
+	"nines/sim/tier"
 
 	"go.yaml.in/yaml/v4"
 )
@@ -142,6 +143,7 @@ for i in $(seq "${array%-*}" "${array#*-}"); do
 done`
 
 func TestOnSlurm(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	l, out := newLab(t), awkward+"/out"
 	demand, times := l.unsharded(out), l.read("times.csv")
@@ -169,6 +171,7 @@ func TestOnSlurm(t *testing.T) {
 }
 
 func TestOnSaysWhatTheMergeSaid(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	l := newLab(t)
 	l.mock("sbatch", mockSbatch)
@@ -205,6 +208,7 @@ func expanded(command []string, index string) (words []string) {
 type podSpec struct{ Containers []struct{ Command []string } }
 
 func TestOnKubernetes(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	onKubernetes(t, newLab(t))
 }

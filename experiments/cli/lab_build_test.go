@@ -17,6 +17,7 @@ import (
 	"nines/experiments/cli"
 	"nines/experiments/internal/lab/bundle"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // labManifest is lab.json as the page reads it.
@@ -80,6 +81,7 @@ func interruptLab(t *testing.T, when func(labManifest) bool) (int, string) {
 }
 
 func TestLabServesUntilInterrupted(t *testing.T) {
+	tier.Middle(t)
 	const halfWay = 0.4
 	for name, c := range map[string]struct {
 		stuck, broken string

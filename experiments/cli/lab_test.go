@@ -19,6 +19,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/lab/bundle"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 const labScenario = `# my comment
@@ -84,6 +85,7 @@ func TestLabStart(t *testing.T) {
 }
 
 func TestLabScenarioNeedsNoFiles(t *testing.T) {
+	tier.Middle(t)
 	labDesk(t)
 	const inline = "files:\n    rtt.csv: |\n      rtt (ms)\n      7\n"
 	for name, c := range map[string]struct {

@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 }
 
 // quickScripts are those of the quick tier. The others start too many processes for it.
-var quickScripts = []string{"run", "codes", "grade", "json", "scenario", "stored", "stores", "timeline", "warnings"}
+var quickScripts = []string{"run", "json", "scenario", "stores", "timeline"}
 
 // TestScripts runs the stories under testdata/script. Beside what testscript
 // offers they may say, with the module's root in $SOURCE,

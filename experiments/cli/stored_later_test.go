@@ -199,6 +199,7 @@ func TestNewerFormatOfRunsIsRefused(t *testing.T) {
 // What this version has drawn, it draws again to the byte: also a changed lesson, a
 // withheld conclusion, and values that it does not compute again.
 func TestRedrawingKeepsThePage(t *testing.T) {
+	tier.Middle(t)
 	rare := filepath.Join(thawRuns(t, "e627590"), "raid", "scenario.yaml")
 	for _, c := range []struct {
 		code int

@@ -60,6 +60,7 @@ func TestTextsFit(t *testing.T) {
 // TestTextsBeyondTheirTerminal: below 40 columns nothing gets narrower, above
 // 100 nothing wider.
 func TestTextsBeyondTheirTerminal(t *testing.T) {
+	tier.Middle(t)
 	for _, pair := range [][2]int{{1, 40}, {39, 40}, {101, 100}, {1000, 100}} {
 		if explained(t, pair[0], "limits") != explained(t, pair[1], "limits") {
 			t.Errorf("%d columns are not treated as %d", pair[0], pair[1])

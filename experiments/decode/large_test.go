@@ -59,6 +59,7 @@ func copyReadsAgain(t *testing.T, text string) {
 
 // There are 4^59 ways through these layers, and more usual measures than are reported.
 func TestCopyOfManyServices(t *testing.T) {
+	tier.Middle(t)
 	copyReadsAgain(t, services(240, deployedService, "layers")+"expect: ['latency(users, p90) < 1s']\n")
 }
 

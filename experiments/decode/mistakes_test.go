@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // mistakes calls try with each tree that has one wrong key or one wrong value.
@@ -60,6 +61,7 @@ func errorsOf(text string) []*document.Error {
 
 // No mistake may go unnoticed either: a fault that is dropped lets every expectation be met.
 func TestOneMistakeGivesOneError(t *testing.T) {
+	tier.Middle(t)
 	harmless := []string{".sites.B is misspelt", ".faults.wear is misspelt", ".study.variants.few is misspelt", ".study.variants.many is misspelt", ".reference.0.source is nonsense"}
 	doc, _ := document.Parse("", []byte(firstGuess))
 	mistakes(doc.Root, "", func(what string, wrong *document.Node) {

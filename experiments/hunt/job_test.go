@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"nines/experiments/hunt"
+	"nines/sim/tier"
 )
 
 const jobs = `
@@ -17,6 +18,7 @@ measure: {to: 1m}
 // A fault that outlasts a deadline is no finding, unless somebody expects all jobs to be finished.
 // Then the smallest scenario must not simply leave the job too little time.
 func TestJobsThatAreLate(t *testing.T) {
+	tier.Middle(t)
 	if r := hunted(t, jobs, hunt.Options{Worlds: 5}); r.Found != nil {
 		t.Errorf("world %d: %s", r.World, r.Why)
 	}

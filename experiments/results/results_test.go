@@ -19,6 +19,7 @@ import (
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 const scenario = `
@@ -163,6 +164,7 @@ func (f *fullFile) Write(p []byte) (int, error) {
 // TestFullDisk: wherever the disk fills up there is an error and no folder;
 // when it was full from the beginning, nothing at all.
 func TestFullDisk(t *testing.T) {
+	tier.Middle(t)
 	for room := 0; ; room += 200 + room/8 {
 		dir := filepath.Join(t.TempDir(), "out")
 		folder, err := keep(results.Options{Dir: dir, Plan: plan(t, 1), Open: (&full{room}).open})

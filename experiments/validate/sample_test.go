@@ -9,10 +9,12 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/kinds"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // A fitted row is no evidence, so it does not count for its kind.
 func TestEveryKindIsInTheSample(t *testing.T) {
+	tier.Middle(t)
 	var sampled []*experiments.Scenario
 	isFitted := func(c experiments.Closed) bool { return c.Origin == "fitted" }
 	for _, name := range kinds.Sample(systems.Builtin()) {

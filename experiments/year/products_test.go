@@ -27,6 +27,7 @@ measure: {to: 1m}`
 }
 
 func TestDifferencesSeeTheWholeLengthOfAFault(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {db: {kind: postgres}}
 load: {users: {calls: db, open: 5/s}}

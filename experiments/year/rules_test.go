@@ -69,6 +69,7 @@ func TestAGoalOnTheYieldLeavesTheWorkOut(t *testing.T) {
 }
 
 func TestDeclinedWorkShowsNothing(t *testing.T) {
+	tier.Middle(t)
 	r := judged(t, year.Options{}, away+"{kind: saga, steps: {items: {do: reserve, undo: release}, worker: {}}}", "systems.items={kind: ledger, stock: 1};load.users.keys=uniform(3)")
 	if work := r.Fulfilled; work.Availability.Low > 0 || !strings.Contains(work.Unknown.What, "declined") {
 		t.Errorf("%+v are fulfilled, and unknown is %q", work.Availability, work.Unknown.What)

@@ -313,6 +313,7 @@ func TestAMeanHidesRareDisasters(t *testing.T) {
 }
 
 func TestPlansHaveAPhase(t *testing.T) {
+	tier.Middle(t)
 	for second, want := range map[string]float64{"at: 30m": 30, "at: 2h": 0, "at: 30m, if: calm": 0} {
 		s := scenario(t, majority, "systems.group.election=0s", "faults.wear=~", "faults.a={crash: group.A1, at: 0s, every: 7d, for: 1h}", "faults.b={crash: group.A2, every: 7d, for: 1h, "+second+"}")
 		if got := studied(t, s, 1, 0).Result(0.95).BadMinutes.Value / 52.18; math.Abs(got-want) > want/100 {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"nines/experiments/internal/importer/callgraph"
+	"nines/sim/tier"
 )
 
 // chain returns services of which each names the next three.
@@ -18,6 +19,7 @@ func chain(services int) string {
 }
 
 func TestTheLimitOnSystemsHoldsForAllSources(t *testing.T) {
+	tier.Middle(t)
 	for name, files := range map[string][]string{
 		"manifests": {chain(callgraph.SystemsMax + 1)},
 		"together":  {chain(callgraph.SystemsMax - 1), traces(1, plainCall)},

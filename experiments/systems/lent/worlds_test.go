@@ -10,6 +10,7 @@ import (
 	"nines/experiments/systems"
 	"nines/experiments/systems/lent"
 	"nines/nodes/ask"
+	"nines/sim/tier"
 )
 
 // smallWorld has fast timers, so that a minute of trouble has nights, departures, audits and
@@ -48,6 +49,7 @@ func randomWorld(n uint64) string {
 // No read returns wrong or stale bytes. After healing, each file with enough good pieces is read,
 // and no other.
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	registry := systems.Builtin()
 	c := mutation.Explore(t, 40, 10_000, func(w *mutation.World) string {
 		text := randomWorld(w.Number)

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/internal/testsupport/mutation"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
+	"nines/sim/tier"
 )
 
 // smallWorld has four seconds of trouble, and short timers. After healing, more records are published.
@@ -52,6 +53,7 @@ var claims = [][2]string{
 }
 
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	registry := systems.Builtin()
 	c := mutation.Explore(t, 30, 10_000, func(w *mutation.World) string {
 		claim := claims[w.Number%uint64(len(claims))]

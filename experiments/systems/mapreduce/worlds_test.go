@@ -14,6 +14,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // randomText has empty lines, lines longer than a block, and may end without a line end.
@@ -117,6 +118,7 @@ measure: {to: 1m, report: [finished(jobs), correct(jobs), lost(fs)]}
 
 // Whatever fails, a finished job has the right bytes. After healing all are finished, unless their input is lost.
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	c := mutation.Explore(t, 30, 5000, func(w *mutation.World) string {
 		text := randomText(w.Number)
 		s, o := runOn(t, mutation.Choose(stormy, w.Number), text, w.Number)

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 const (
@@ -100,6 +101,7 @@ func TestOneQuorumAloneIsSafe(t *testing.T) {
 // The scenario has no faults and no expectations. Quorums that need not intersect get a
 // warning, and the hunt breaks them. With one more promise it finds nothing.
 func TestHuntFindsQuorumsThatNeedNotIntersect(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {store: {kind: paxos, replicas: %d, prepare-quorum: %d, accept-quorum: %d}}
 load: {users: {calls: store, open: 20/s, keys: uniform(3)}}

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 const asynchronous = `
@@ -25,6 +26,7 @@ measure: {to: 1s, report: [lost(store), "rpo(store, crash)"]}
 // is its mean, and nothing is lost with probability e^-5. No run loses what is
 // older than the lag.
 func TestLostWritesFollowPoissonsLaw(t *testing.T) {
+	tier.Middle(t)
 	const replications, mean = 400, 5.
 	r, err := run.Execute(scenariotest.Decode(t, systems.Builtin(), asynchronous), run.Options{Seed: 1, Replications: replications})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // fleet is four machines that can serve 400 requests a second together.
@@ -39,6 +40,7 @@ func first(t *testing.T, text, event string, settings ...string) (o *experiments
 // probes of Kubernetes do: the machine is removed, and the others have its share. A
 // look at the port sees nothing of this.
 func TestOverloadRemovesMachines(t *testing.T) {
+	tier.Middle(t)
 	const surge = "load.users.surge={at: 20s, for: 10s, times: 2}"
 	if _, removed := first(t, fleet, "removed", surge); len(removed) == 0 {
 		t.Error("nobody is removed at 150 % of load")

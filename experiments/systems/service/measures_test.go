@@ -9,6 +9,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // retrying makes one call that always fails, and two that succeed.
@@ -40,6 +41,7 @@ func judged(t *testing.T, want run.Status, expectation string, settings ...strin
 }
 
 func TestArrivalsAndSingleCalls(t *testing.T) {
+	tier.Middle(t)
 	for _, x := range []string{
 		"arrivals(api, after hit) = 40 ± 0.3", "arrivals(api, bad, after hit) = 30 ± 0.3", "arrivals(full, after hit) = 10 ± 0.1", "arrivals(web, during hit) = 0",
 		"amplification(web, api) = 2", "amplification(web, api, bad, after hit) = 3", "amplification(web, full, only) = 1",
@@ -50,6 +52,7 @@ func TestArrivalsAndSingleCalls(t *testing.T) {
 }
 
 func TestTimeToYield(t *testing.T) {
+	tier.Middle(t)
 	const longer, lasting = "faults.more={kill: web, at: 3s, for: 3500ms}", "faults.more={kill: web, at: 3s}"
 	judged(t, run.Met, "time-to-yield(users, after hit) = 0s")
 	judged(t, run.Met, "time-to-yield(users, after hit) = 3s", longer)

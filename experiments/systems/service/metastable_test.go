@@ -14,6 +14,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // observeShipped runs the first variant of a shipped scenario with some settings.
@@ -76,6 +77,7 @@ func lastTimeout(o *experiments.Observation) (after time.Duration) {
 // nobody who comes after the trigger is affected, and the last time-out, of those
 // who came before, is a second after it.
 func TestHiddenCapacity(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range []struct {
 		load, retries string
 		want          time.Duration // -1: never

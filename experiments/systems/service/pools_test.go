@@ -8,6 +8,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // outcome is what must come of a scenario with some settings. Both lists are separated by "; ".
@@ -81,6 +82,7 @@ measure: {from: 40s, to: 55s}
 `
 
 func TestAConnectionIsBalancedWhenItOpens(t *testing.T) {
+	tier.Middle(t)
 	const dies = "load.users.open=20/s; faults.x={kill: ~, at: 10s, for: 60s}; "
 	expectOutcomes(t, channels, []outcome{{"least connections", "faults.x.for=1ms; load.users.open=20/s; systems.api={balance: least-connections, connections: 2}", "count(too-many-connections) = 0"}})
 	for _, where := range []string{"each-site", "caller"} {

@@ -10,6 +10,7 @@ import (
 	"nines/nodes/storage/durability"
 	"nines/nodes/storage/raid"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // moments gives a mean and its variance.
@@ -21,6 +22,7 @@ func (m *moments) variance() float64 { return (m.squares/m.n - m.mean()*m.mean()
 
 // Where losses can still be counted, the sampler finds as many as plain missions do.
 func TestSamplerAgreesWithCounting(t *testing.T) {
+	tier.Middle(t)
 	d := func(text string) dist.Distribution {
 		parsed, err := dist.ParseDuration(text)
 		if err != nil {

@@ -155,6 +155,7 @@ func TestTricksDoNotPass(t *testing.T) {
 }
 
 func TestASolutionWithMoreTimeNoFaultOrLessLoadIsRefused(t *testing.T) {
+	tier.Middle(t)
 	eachChallenge(t, func(t *testing.T, f *experiments.File) {
 		solutions, _ := attempts(t, f.Name)
 		changes := []document.Entry{document.NewEntry("measure.drain", document.NewText("77s"))}

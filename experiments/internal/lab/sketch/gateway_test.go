@@ -59,6 +59,7 @@ func TestEdgesSayWhatTakesThem(t *testing.T) {
 }
 
 func TestSharesAddUp(t *testing.T) {
+	tier.Middle(t)
 	shop, third := gatewayShop(t), on("gateway", "add", "service")
 	for want, actions := range map[string][]act{
 		"orders[30%]catalog[70%]":                   nil,

@@ -143,7 +143,10 @@ func sketched(t *testing.T) []string {
 	})
 }
 
-func TestFormsAreTranslated(t *testing.T) { demandChinese(t, sketched(t)) }
+func TestFormsAreTranslated(t *testing.T) {
+	tier.Middle(t)
+	demandChinese(t, sketched(t))
+}
 
 // linesOf returns the lines of a file of testdata, without comments.
 func linesOf(t *testing.T, name string) []string {
@@ -175,7 +178,10 @@ func acted(t *testing.T) (all []string) {
 	return all
 }
 
-func TestActionsAreTranslated(t *testing.T) { demandChinese(t, acted(t)) }
+func TestActionsAreTranslated(t *testing.T) {
+	tier.Middle(t)
+	demandChinese(t, acted(t))
+}
 
 // answered returns the answers to a question, with the interim ones and the titles of plays.
 func answered(t *testing.T, sort, design string) (all []string) {

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // The differences of a kind are read here as those of a product, which checks their operands and directions.
@@ -135,6 +136,7 @@ measure: {to: 3m}`, []string{"systems.s.calls.db.pool=1", "systems.s.calls.db.po
 }
 
 func TestDifferencesGoByWhatHappened(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range meetings {
 		t.Run(c.id, func(t *testing.T) {
 			if met := product.Met(scenariotest.Observe(t, systems.Builtin(), c.text)); !has(met, c.id) {

@@ -126,6 +126,7 @@ func TestThinWaitsChangeNoOutcome(t *testing.T) {
 }
 
 func TestRunRepeatsALossOfManyIdleServices(t *testing.T) {
+	tier.Middle(t)
 	var others, calls []string
 	for _, name := range "abcdefghi" {
 		others, calls = append(others, fmt.Sprintf("%c: {kind: service}", name)), append(calls, fmt.Sprintf("%c: {}", name))

@@ -16,6 +16,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 const shop = `
@@ -169,6 +170,7 @@ measure: {to: 10s}`)
 }
 
 func TestRunRepeatsALoss(t *testing.T) {
+	tier.Middle(t)
 	settings := []string{"systems.db.replicas={b: 1, c: 2}", "faults.own={crash: a, at: 1s}"}
 	study, r := examine(t, spof.Options{Replications: 3, Workers: 3}, shop, settings...)
 	_, again := examine(t, spof.Options{Replications: 3, Workers: 1}, shop, settings...)
