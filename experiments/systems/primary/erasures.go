@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/measures"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"
 	"nines/sim"
@@ -12,10 +13,15 @@ import (
 
 // erasures records when replicas lose all their data. It only observes.
 type erasures struct {
-	empty map[nodes.ID]bool // erased, and without data from a primary since
+	emptySince map[nodes.ID]sim.Time // erased, and without data from a primary since
 
 	// Since a primary last had all the data, or else the latest ones. Erasing an empty replica does not count.
 	recent []erasure
+}
+
+func (e *erasures) isEmpty(id nodes.ID) bool {
+	_, isEmpty := e.emptySince[id]
+	return isEmpty
 }
 
 type erasure struct {
@@ -30,9 +36,14 @@ type slowCause struct {
 	erased sim.Time
 }
 
+// is tells whether the episode is a certain strike of a fault.
+func (c slowCause) is(fault string, at measures.Strike) bool {
+	return c.Fault == fault && c.From == at.From
+}
+
 // watchDisks reports each replica or backup machine that gets an empty disk.
 func (s *store) watchDisks() {
-	s.erasures.empty = make(map[nodes.ID]bool)
+	s.erasures.emptySince = make(map[nodes.ID]sim.Time)
 	for _, id := range slices.Concat(s.All, s.keepers) {
 		d := s.World.Cluster.Node(id).Disk()
 		wipes := d.Wipes()
@@ -54,20 +65,20 @@ func (s *store) noteCrash(id nodes.ID) {
 
 func (s *store) noteErasure(id nodes.ID) {
 	e, now := &s.erasures, s.World.Engine.Now()
-	if s.destructions = append(s.destructions, now); slices.Contains(s.keepers, id) {
+	if slices.Contains(s.keepers, id) {
+		s.backupErasures = append(s.backupErasures, now)
 		return
 	}
-	primaryKeepsData := id != s.promoted && !e.empty[s.promoted]
-	if r := s.noteFurtherDamage(); r != nil && !primaryKeepsData {
-		r.slowCauses = append(r.slowCauses, erasure{now, id}.slowCauses(s.World.Episodes)...)
-	}
-	if e.empty[id] {
+	if s.noteFurtherDamage(); e.isEmpty(id) {
 		return
 	}
 	if e.recent != nil && e.recent[0].at < s.soundAt {
 		e.recent = nil
 	}
-	e.empty[id], e.recent = true, append(e.recent, erasure{now, id})
+	e.emptySince[id], e.recent = now, append(e.recent, erasure{now, id})
+	if s.areAllReplicasEmpty() {
+		s.noteLossOfLog()
+	}
 }
 
 // slowCauses returns the episodes that may have led to an erasure, unless one began with it. These are the
@@ -99,7 +110,7 @@ func (e erasure) slowCauses(episodes []*experiments.Episode) []slowCause {
 
 // noteRefills must be called only while there is a primary.
 func (s *store) noteRefills() {
-	maps.DeleteFunc(s.erasures.empty, func(id nodes.ID, _ bool) bool {
+	maps.DeleteFunc(s.erasures.emptySince, func(id nodes.ID, _ sim.Time) bool {
 		m := s.member(id)
 		return m != nil && m.Last().Index > 0
 	})

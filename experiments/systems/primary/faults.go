@@ -76,12 +76,14 @@ func (s *store) delete(d *deletion) bool {
 	if s.exposed = true; !s.led() {
 		return false
 	}
-	m := s.member(s.promoted)
+	s.lookForDamage() // a store without backups has not been watched before its first deletion
+	m, now := s.member(s.promoted), s.World.Engine.Now()
+	held := s.holdings(m)
 	// An earlier deletion may be in the log and not yet committed. The damage then begins with that one.
 	if _, isPending := m.Holds(); s.damage == nil && !m.Damaged() && !isPending {
-		s.deleted, s.before = s.World.Engine.Now(), s.holdings(m)
+		s.deleted, s.before = now, held
 	}
 	s.noteFurtherDamage()
-	s.destructions = append(s.destructions, s.World.Engine.Now())
+	s.destructions = append(s.destructions, destruction{now, held})
 	return m.Delete(d.share, d.silent)
 }

@@ -132,6 +132,6 @@ func (a *account) hasUnclearRPO(o *experiments.Observation, system, fault string
 		}
 	}
 	return slices.ContainsFunc(measures.Strikes(o, fault), func(at measures.Strike) bool {
-		return slices.ContainsFunc(a.repairsOf(at), func(restore int) bool { return l.gaps[restore].To > 0 && hasOtherCause(restore) })
+		return slices.ContainsFunc(a.repairsOf(at), func(restore int) bool { return l.leftOut[restore] != nil && hasOtherCause(restore) })
 	})
 }

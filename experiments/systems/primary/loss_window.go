@@ -9,7 +9,6 @@ import (
 	"nines/experiments/measures"
 	"nines/sim"
 	"nines/workloads/history"
-	"nines/workloads/measure"
 )
 
 // This file computes the data loss window (RPO) of a fault. A write is lost either because a new primary
@@ -68,13 +67,13 @@ func stopsAtOnce(p *experiments.Episode) bool {
 // losses is what a store has lost in a run.
 type losses struct {
 	branches []lostBranch
-	gaps     []measure.Window // for each restore, the first and last acknowledgement that it left out
+	leftOut  []history.History // for each restore, the lost writes that it left out
 }
 
 func lossesOf(o *experiments.Observation, system string) losses {
 	return experiments.Once(o, "lost branches of "+system, func(whole *experiments.Observation) (l losses) {
 		left, lost := accountOf(whole, system), judge.LossOf(whole, system).Writes
-		l.branches, l.gaps = left.lostBranches(lost), left.restoreGaps(lost)
+		l.branches, l.leftOut = left.lostBranches(lost), left.leftOutByRestores(lost)
 		dateForks(l.branches, whole, system)
 		for i := range l.branches {
 			l.branches[i].findSuspects(whole.Episodes, left.dependsOn)
@@ -157,9 +156,10 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 		for _, i := range left.repairsOf(at) {
 			r := &left.repairs[i]
 			findsDataGone := counted[i] && r.erased > 0 && at.From > r.erased
-			if l.gaps[i].To > 0 && !findsDataGone {
-				point = max(point, r.window(args["fault"], at, l.gaps[i]))
+			if l.leftOut[i] != nil && !findsDataGone {
+				point = max(point, r.window(args["fault"], at, gapOf(l.leftOut[i])))
 			}
+			point = max(point, left.ownWindow(r, args["fault"], at, l.leftOut[i]))
 			counted[i] = true
 		}
 		points = append(points, point)

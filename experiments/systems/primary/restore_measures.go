@@ -137,14 +137,14 @@ func (a *account) repairsCausedBy(o *experiments.Observation, fault string, at m
 		if r.erased == 0 || r.slowCause(fault, at) != nil {
 			return false
 		}
-		return isLeak(o, fault, at) || at.From > r.erased && !slices.Contains(a.destructions, at.From)
+		return isLeak(o, fault, at) || at.From > r.erased && !a.destroysMore(r, at)
 	}
 	return slices.DeleteFunc(a.repairsOf(at), isHarmless)
 }
 
 // slowCause returns the one that is a strike of a fault, or nil.
 func (r *repair) slowCause(fault string, at measures.Strike) *slowCause {
-	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.Fault == fault && c.From == at.From }); i >= 0 {
+	if i := slices.IndexFunc(r.slowCauses, func(c slowCause) bool { return c.is(fault, at) }); i >= 0 {
 		return &r.slowCauses[i]
 	}
 	return nil
@@ -205,18 +205,22 @@ func (a *account) restoreWithout(write *history.Op) int {
 	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.leftOut(write) })
 }
 
-// restoreGaps returns for each restore when the first and the last of the writes that it left out
-// were acknowledged.
-func (a *account) restoreGaps(lost history.History) []measure.Window {
-	gaps := make([]measure.Window, len(a.repairs))
+// leftOutByRestores returns for each restore the lost writes that it left out.
+func (a *account) leftOutByRestores(lost history.History) []history.History {
+	leftOut := make([]history.History, len(a.repairs))
 	for _, op := range lost {
-		switch i := a.restoreWithout(&op); {
-		case i < 0:
-		case gaps[i].To == 0:
-			gaps[i] = measure.Window{From: op.Return, To: op.Return}
-		default:
-			gaps[i] = measure.Window{From: min(gaps[i].From, op.Return), To: max(gaps[i].To, op.Return)}
+		if i := a.restoreWithout(&op); i >= 0 {
+			leftOut[i] = append(leftOut[i], op)
 		}
 	}
-	return gaps
+	return leftOut
+}
+
+// gapOf returns when the first and the last of some writes were acknowledged. There must be at least one.
+func gapOf(writes history.History) measure.Window {
+	gap := measure.Window{From: sim.Never}
+	for i := range writes {
+		gap = measure.Window{From: min(gap.From, writes[i].Return), To: max(gap.To, writes[i].Return)}
+	}
+	return gap
 }

@@ -29,8 +29,10 @@ type restores struct {
 	emptied []sim.Time              // each time that a store without copies began again with no data
 	repairs []repair
 
-	erasures     erasures
-	destructions []sim.Time // of each deletion, and each erasure of a replica or a backup
+	lastPrimary    *protocol.Member // its log remains readable after a crash
+	erasures       erasures
+	destructions   []destruction
+	backupErasures []sim.Time // of the archive or the delayed replica
 }
 
 // repair is one period with missing data.
@@ -98,8 +100,14 @@ func (s *store) Members() []nodes.ID {
 // lookForDamage begins or ends a period with missing data, by what the latest primary has.
 func (s *store) lookForDamage() {
 	m, now := s.member(s.promoted), s.World.Engine.Now()
+	if m == nil || !m.Leader() {
+		return
+	}
+	if startsEmpty := m != s.lastPrimary && m.BeganLog(); startsEmpty {
+		s.noteLossOfLog()
+	}
+	s.lastPrimary = m
 	switch {
-	case m == nil || !m.Leader():
 	case m.Damaged() && s.damage == nil:
 		s.damage = s.World.Begin(s.name, damage)
 		s.repairs = append(s.repairs, s.newRepair(m))
@@ -114,9 +122,6 @@ func (s *store) lookForDamage() {
 		if s.World.Scenario.KeepsHistories() {
 			r.log = m.Writes()
 		}
-	}
-	if m == nil || !m.Leader() {
-		return
 	}
 	if s.noteRefills(); !m.Damaged() {
 		s.sound, s.soundAt = m, now
@@ -150,15 +155,11 @@ func (s *store) holdings(m *protocol.Member) (parts map[protocol.Part]bool) {
 	return parts
 }
 
-// noteFurtherDamage notes a deletion or an erasure in the current period with missing data, and returns
-// that period. It returns nil if nothing is missing.
-func (s *store) noteFurtherDamage() *repair {
-	if s.damage == nil {
-		return nil
+// noteFurtherDamage notes a deletion or an erasure in the current period with missing data, if there is one.
+func (s *store) noteFurtherDamage() {
+	if s.damage != nil {
+		s.repairs[len(s.repairs)-1].hitAgain = s.World.Engine.Now()
 	}
-	r := &s.repairs[len(s.repairs)-1]
-	r.hitAgain = s.World.Engine.Now()
-	return r
 }
 
 // hearOperator notes that the restore has begun, or has failed.
@@ -171,7 +172,7 @@ func (s *store) hearOperator(event *nodes.Event) {
 // accountForDamage says what is left of data that was deleted, or lost with all disks.
 func (s *store) accountForDamage(left *account, best *protocol.Member) {
 	left.repairs, left.damaged, left.emptied = s.repairs, s.damage != nil, s.emptied
-	left.destructions = s.destructions
+	left.destructions, left.backupErasures = s.destructions, s.backupErasures
 	if s.exposed && best != nil {
 		_, left.damaged = best.Holds()
 	}

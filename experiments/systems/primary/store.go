@@ -251,7 +251,8 @@ type account struct {
 	stranded bool // and no copy will ever be within reach
 	repairs  []repair
 
-	emptied, destructions []sim.Time // see restores
+	emptied, backupErasures []sim.Time // see restores
+	destructions            []destruction
 }
 
 // Account returns which writes have survived: those in the log of the latest
