@@ -17,6 +17,7 @@ import (
 // destruction is a deletion, or an erasure that helped to destroy the whole log while data was missing.
 type destruction struct {
 	at   sim.Time
+	done sim.Time               // when the last copy went
 	held map[protocol.Part]bool // what the store had until then; only beside histories
 }
 
@@ -27,9 +28,13 @@ func (s *store) noteLossOfLog() {
 		return
 	}
 	r, held := &s.repairs[len(s.repairs)-1], s.holdings(s.lastPrimary)
+	var done sim.Time
+	for _, id := range s.All {
+		done = max(done, s.erasures.emptySince[id])
+	}
 	for _, id := range s.All {
 		if at, isEmpty := s.erasures.emptySince[id]; isEmpty && at >= r.struck {
-			s.destructions = append(s.destructions, destruction{at, held})
+			s.destructions = append(s.destructions, destruction{at: at, done: done, held: held})
 			r.slowCauses = append(r.slowCauses, erasure{at, id}.slowCauses(s.World.Episodes)...)
 		}
 	}
@@ -65,16 +70,16 @@ func (a *account) ownWindow(r *repair, fault string, at measures.Strike, leftOut
 }
 
 // windowEnd returns when the data loss window of a strike ends, if the strike has caused a destruction.
-// A leak strikes when it kills the process.
+// A pause ends it at once, although a supervisor kills the process only later.
 func (r *repair) windowEnd(d destruction, fault string, at measures.Strike) (end sim.Time, isOwn bool) {
 	for _, c := range r.slowCauses {
 		if c.erased != d.at || !c.is(fault, at) {
 			continue
 		}
 		if killsLater(c.Episode) {
-			return d.at, true
+			return d.done, true
 		}
 		return at.From, true
 	}
-	return at.From, d.at == at.From
+	return d.done, d.at == at.From
 }

@@ -76,6 +76,7 @@ func (s *store) noteErasure(id nodes.ID) {
 		e.recent = nil
 	}
 	e.emptySince[id], e.recent = now, append(e.recent, erasure{now, id})
+	s.terms.erase(erasure{now, id})
 	if s.areAllReplicasEmpty() {
 		s.noteLossOfLog()
 	}

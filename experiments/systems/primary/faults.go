@@ -84,6 +84,6 @@ func (s *store) delete(d *deletion) bool {
 		s.deleted, s.before = now, held
 	}
 	s.noteFurtherDamage()
-	s.destructions = append(s.destructions, destruction{now, held})
+	s.destructions = append(s.destructions, destruction{at: now, done: now, held: held})
 	return m.Delete(d.share, d.silent)
 }

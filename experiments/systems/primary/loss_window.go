@@ -47,11 +47,29 @@ func (b *lostBranch) window(p *experiments.Episode) time.Duration {
 	if killsLater(p) && p.Group(b.machine) > 0 {
 		struck = min(p.To, stopped)
 	}
-	end := max(b.oldest.Return, struck)
+	end := max(b.oldest.Return, struck, b.erasedBy(p))
 	if length := end.Sub(b.oldest.Return) + b.runningTime(end, b.lastAck); length > 0 {
 		return length
 	}
 	return b.oldest.Return.Sub(b.oldest.Invoke) // a window of 0s would claim that nothing was lost
+}
+
+// erasedBy returns when the data loss window ends for an episode that has erased a replica, or else 0.
+// If the successor has none of the writes, that is when the last copy went.
+func (b *lostBranch) erasedBy(p *experiments.Episode) (end sim.Time) {
+	for _, e := range b.erasures {
+		isInEffect := p.Group(e.replica) > 0 && p.From <= e.at && e.at <= p.To
+		switch {
+		case !isInEffect:
+		case p.From == e.at || killsLater(p):
+			if end = e.at; b.lastShared == 0 {
+				return b.erasures[len(b.erasures)-1].at
+			}
+		case stopsAtOnce(p): // a supervisor has killed the process later
+			end = p.From
+		}
+	}
+	return end
 }
 
 // killsLater tells whether an episode stops its targets only some time after it begins, as a memory leak does.

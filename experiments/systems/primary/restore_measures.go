@@ -36,7 +36,7 @@ func measuresOfRestores() []*experiments.Measure {
 				"download and log replay. It can be longer than the clients' recovery time (`rto`), which ends once requests succeed, even if they use other keys or find the deleted " +
 				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored). " +
 				"A failover or a restart that undoes a deletion counts as a restore; `rpo` tells which writes it loses. " +
-				"A fault that only delays the restore after another fault has no value."},
+				"A fault that only delays the restore after another fault has no value, nor has one that erases a replica meanwhile if another keeps its log."},
 	}
 }
 

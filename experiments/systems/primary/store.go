@@ -140,6 +140,8 @@ func (s *store) look() {
 	s.terms.update(s.World.Engine.Now())
 	if s.exposed {
 		s.lookForDamage()
+	} else if led {
+		s.noteRefills()
 	}
 }
 

@@ -17,6 +17,7 @@ type term struct {
 	idle    []measure.Window // in which it was paused, and from its end on
 
 	challenges []sim.Time // when a failover away from it was seen to be under way
+	erasures   []erasure  // of replicas that had data, until it was replaced
 
 	// When another term took over. The times differ if this one has outlived a successor in a split brain.
 	firstReplaced, replaced sim.Time
@@ -118,6 +119,13 @@ func (r *termRecorder) makeCurrent(t *openTerm, now sim.Time) {
 func (r *termRecorder) challenge(now sim.Time) {
 	if r.current != nil && r.current.member != nil {
 		r.current.challenges = append(r.current.challenges, now)
+	}
+}
+
+// erase notes that a replica has lost its data.
+func (r *termRecorder) erase(e erasure) {
+	if r.current != nil {
+		r.current.erasures = append(r.current.erasures, e)
 	}
 }
 
