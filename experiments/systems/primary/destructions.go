@@ -18,7 +18,7 @@ import (
 type destruction struct {
 	at   sim.Time
 	done sim.Time               // when the last copy went
-	held map[protocol.Part]bool // what the store had until then; only beside histories
+	held map[protocol.Part]bool // what the store had until then; nil unless the run keeps histories
 }
 
 // noteLossOfLog records that no replica has the log any more. If data was missing already, the erasures
@@ -49,7 +49,8 @@ func (s *store) areAllReplicasEmpty() bool {
 // backup has done so only if the data never came back.
 func (a *account) destroysMore(r *repair, at measures.Strike) bool {
 	isOfStrike := func(d destruction) bool { return d.at == at.From }
-	return slices.ContainsFunc(a.destructions, isOfStrike) || r.to == sim.Never && slices.Contains(a.backupErasures, at.From)
+	preventedRestore := r.to == sim.Never && slices.Contains(a.backupErasures, at.From)
+	return preventedRestore || slices.ContainsFunc(a.destructions, isOfStrike)
 }
 
 // ownWindow returns the data loss window of the writes that the store still had when a strike destroyed

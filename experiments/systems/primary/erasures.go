@@ -69,7 +69,8 @@ func (s *store) noteErasure(id nodes.ID) {
 		s.backupErasures = append(s.backupErasures, now)
 		return
 	}
-	if s.noteFurtherDamage(); e.isEmpty(id) {
+	s.noteFurtherDamage()
+	if e.isEmpty(id) {
 		return
 	}
 	if e.recent != nil && e.recent[0].at < s.soundAt {

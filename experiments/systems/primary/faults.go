@@ -78,9 +78,12 @@ func (s *store) delete(d *deletion) bool {
 	}
 	s.lookForDamage() // a store without backups has not been watched before its first deletion
 	m, now := s.member(s.promoted), s.World.Engine.Now()
-	held := s.holdings(m)
+	held, isPending := m.Holds()
+	if !s.World.Scenario.KeepsHistories() {
+		held = nil // no measure will read it
+	}
 	// An earlier deletion may be in the log and not yet committed. The damage then begins with that one.
-	if _, isPending := m.Holds(); s.damage == nil && !m.Damaged() && !isPending {
+	if s.damage == nil && !m.Damaged() && !isPending {
 		s.deleted, s.before = now, held
 	}
 	s.noteFurtherDamage()

@@ -62,9 +62,10 @@ func (b *lostBranch) erasedBy(p *experiments.Episode) (end sim.Time) {
 		switch {
 		case !isInEffect:
 		case p.From == e.at || killsLater(p):
-			if end = e.at; b.lastShared == 0 {
+			if b.lastShared == 0 {
 				return b.erasures[len(b.erasures)-1].at
 			}
+			end = e.at
 		case stopsAtOnce(p): // a supervisor has killed the process later
 			end = p.From
 		}

@@ -137,7 +137,8 @@ func (a *account) repairsCausedBy(o *experiments.Observation, fault string, at m
 		if r.erased == 0 || r.slowCause(fault, at) != nil {
 			return false
 		}
-		return isLeak(o, fault, at) || at.From > r.erased && !a.destroysMore(r, at)
+		findsDataGone := at.From > r.erased && !a.destroysMore(r, at)
+		return findsDataGone || isLeak(o, fault, at) // a leak destroys data only as a slow cause
 	}
 	return slices.DeleteFunc(a.repairsOf(at), isHarmless)
 }
