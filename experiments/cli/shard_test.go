@@ -174,10 +174,11 @@ func TestShardIsRefused(t *testing.T) {
 	}
 }
 
-// TestFrozenShardsMerge merges shards of the format 1, which are never recorded again.
+// TestFrozenShardsMerge merges the shards of earlier releases, which are never recorded again.
 func TestFrozenShardsMerge(t *testing.T) {
 	mergesAsFrozen(t, "testdata/_frozen/shards-1")
 	mergesAsFrozen(t, "testdata/_frozen/aaf01aa3/shards")
+	mergesAsFrozen(t, "testdata/_frozen/1e4bf8d7/shards")
 }
 
 func mergesAsFrozen(t *testing.T, frozen string) {

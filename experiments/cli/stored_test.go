@@ -37,6 +37,7 @@ var frozenRuns = map[string]string{
 	"v0.17.0":  "b62f5794774bae3a31b9313522f7f3269eae164920d53b8fd6a2b2fa554232c7",
 	"084d6dbe": "e5806b907b47fc9eda8113c632624fad83a3844d038ec286426fdf5352929195",
 	"v1.1.0":   "205a72c766a77bc00194543533ae6c43c5fd50e5ef68ddb310640e392b570888",
+	"1e4bf8d7": "d822ff2b81b9d225f8a33b273ed7690a0fe99a225e513ef47027f054cd4de7da",
 }
 
 // thawRuns unpacks the folders of a release, and returns where they are.

@@ -1,0 +1,1 @@
+systems.web.service: exponential(20ms)
