@@ -27,8 +27,7 @@ import (
 const (
 	linesPerFunctionMax = 70
 	linesPerFileMax     = 500
-	medianMax           = 10 // lines of a function
-	percentile95Max     = 49
+	percentile95Max     = 49 // lines of a function
 )
 
 // topLevel names everything that may lie at the root besides what git ignores.
@@ -291,7 +290,8 @@ func (h *house) lines(n ast.Node) int {
 	return h.fset.Position(n.End()).Line - h.fset.Position(from).Line + 1
 }
 
-// distribution complains if functions are long as a rule.
+// distribution complains if long functions are more than an exception. The typical length has
+// no limit, because one would reward packed code.
 func distribution(h *house) (complaints []string) {
 	var all []int
 	for _, f := range h.files {
@@ -305,9 +305,6 @@ func distribution(h *house) (complaints []string) {
 		return nil
 	}
 	slices.Sort(all)
-	if n := all[len(all)/2]; n > medianMax {
-		complaints = append(complaints, fmt.Sprintf("the median function has %d lines, %d at most", n, medianMax))
-	}
 	if n := all[len(all)*95/100]; n > percentile95Max {
 		complaints = append(complaints, fmt.Sprintf("one function in twenty has %d lines or more, %d at most", n, percentile95Max))
 	}
@@ -449,7 +446,7 @@ var breaches = []struct{ rule, file, text, complaint string }{
 	{"length", "sim/a.go", "package sim\n\nfunc f() " + long(71), "sim/a.go:3:1: f has 71 lines, 70 at most"},
 	{"length", "sim/a_test.go", "package sim\n\nfunc f() " + long(71), "f has 71 lines"},
 	{"length", "sim/a.go", "package sim\n" + strings.Repeat("//\n", 500), "sim/a.go has 501 lines, 500 at most"},
-	{"distribution", "sim/a.go", "package sim\n" + strings.Repeat("\nfunc _() "+long(11), 2), "the median function has 11 lines"},
+	{"", "sim/a.go", "package sim\n" + strings.Repeat("\nfunc _() "+long(40), 9), ""},
 	{"distribution", "sim/a.go", "package sim\n\nfunc f() " + long(50), "one function in twenty has 50 lines"},
 	{"documentation", "sim/doc.go", "package sim\n", "sim: no doc.go with a package comment"},
 	{"documentation", "nodes/raft/raft.go", "// Package raft agrees.\npackage raft\n", "nodes/raft: no doc.go"},
