@@ -22,6 +22,7 @@ import (
 const (
 	playedIn   = "aaf01aa3" // after a cut, a write and a read by hand
 	designedIn = "084d6dbe" // from the designer, which compared one PostgreSQL with three
+	importedIn = "1e4bf8d7" // from the designer in Chinese, after a Compose file was dropped on it
 )
 
 // frozenLink returns a link, and the digest that its scenario had in that release. The file is
@@ -42,12 +43,15 @@ func TestFrozenLinksOpen(t *testing.T) {
 	if b.open(address + link); b.digest() != want {
 		t.Errorf("the link gives the digest %s, and gave %s", b.digest(), want)
 	}
-	_, link = frozenLink(t, designedIn)
-	b.open(address + link)
-	b.wait(`$("#board [data-name=db]")?.checkVisibility()`)
-	if got, want := ask[string](b, `$("#text").value`), sourceIn(t, link).Text; got != want {
-		t.Errorf("the designer has\n%s\nand the link has\n%s", got, want)
+	for _, release := range []string{designedIn, importedIn} {
+		_, link = frozenLink(t, release)
+		b.open(address + link)
+		b.wait(`$("#board [data-name=db]")?.checkVisibility()`)
+		if got, want := ask[string](b, `$("#text").value`), sourceIn(t, link).Text; got != want {
+			t.Errorf("the designer has\n%s\nand the link has\n%s", got, want)
+		}
 	}
+	b.wait(`document.documentElement.lang.startsWith("zh")`) // as the last link asks
 }
 
 func sourceIn(t *testing.T, link string) sketch.Source {
@@ -67,7 +71,7 @@ func sourceIn(t *testing.T, link string) sketch.Source {
 }
 
 func TestScenarioOfAFrozenLinkKeepsItsDigest(t *testing.T) {
-	for _, release := range []string{playedIn, designedIn} {
+	for _, release := range []string{playedIn, designedIn, importedIn} {
 		want, link := frozenLink(t, release)
 		source := sourceIn(t, link)
 		result, err := lab.Execute(lab.Source{Name: source.Name, Text: source.Text}, systems.Builtin(), func(lab.Progress) {})
@@ -81,16 +85,24 @@ func TestScenarioOfAFrozenLinkKeepsItsDigest(t *testing.T) {
 }
 
 func TestDesignOfAFrozenLinkIsShownWhole(t *testing.T) {
-	_, link := frozenLink(t, designedIn)
-	view, err := sketch.Look(sourceIn(t, link), systems.Builtin())
-	if err != nil {
-		t.Fatal(err)
-	}
-	var parts []string
-	for _, part := range view.Parts {
-		parts = append(parts, part.Name)
-	}
-	if !slices.Equal(parts, []string{"users", "web", "db"}) || len(view.Variants) != 2 || len(view.Unshown) > 0 {
-		t.Errorf("the design has the parts %v and the variants %v, and no form for %v", parts, view.Variants, view.Unshown)
+	for release, want := range map[string]struct {
+		parts    []string
+		variants int
+	}{
+		designedIn: {[]string{"users", "web", "db"}, 2},
+		importedIn: {[]string{"users", "host", "proxy", "web", "cache", "jobs", "worker", "db"}, 1},
+	} {
+		_, link := frozenLink(t, release)
+		view, err := sketch.Look(sourceIn(t, link), systems.Builtin())
+		if err != nil {
+			t.Fatal(err)
+		}
+		var parts []string
+		for _, part := range view.Parts {
+			parts = append(parts, part.Name)
+		}
+		if !slices.Equal(parts, want.parts) || len(view.Variants) != want.variants || len(view.Unshown) > 0 {
+			t.Errorf("the design of %s has the parts %v and the variants %v, and no form for %v", release, parts, view.Variants, view.Unshown)
+		}
 	}
 }
