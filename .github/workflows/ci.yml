@@ -17,19 +17,40 @@ defaults:
 
 jobs:
   check:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together these are all parts of .ci/run. Its part scripts checks that.
+        include:
+          - {name: static, parts: form vet api lint scripts web starters}
+          - {name: tests, parts: quick middle}
+          - {name: lab, parts: build lab}
+          - {name: digests, parts: digests}
     runs-on: ubuntu-latest
     # The scripts install Debian's packages. Ubuntu's chromium is only a wrapper of a snap.
     container: golang:1.26-bookworm
     timeout-minutes: 60
+    env:
+      # Go, staticcheck, nines lab and .ci/run all keep their caches under XDG_CACHE_HOME.
+      XDG_CACHE_HOME: /cache
+      GOMODCACHE: /cache/modules
+      npm_config_cache: /cache/npm
     steps:
       - uses: actions/checkout@v7
+      # A cache cannot be changed, so each commit saves its own, and begins with the newest.
+      - uses: actions/cache@v5
+        with:
+          path: /cache
+          key: ${{ matrix.name }}-${{ hashFiles('go.sum') }}-${{ github.sha }}
+          restore-keys: ${{ matrix.name }}-${{ hashFiles('go.sum') }}-
       # Debian 12 has Node.js 18, which is too old for eslint.
       - uses: actions/setup-node@v7
         with:
           node-version: 22
       # The checkout belongs to another user than the container's, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ github.ref_type == 'tag' && '--afresh' || '' }} ${{ matrix.parts }}
 
   build:
     if: github.ref_type == 'tag'

@@ -40,9 +40,9 @@ func (d desk) enterInClone(line string) string {
 			d.Fatalf("%s: %v\n%s", line, err, out)
 		}
 	case "go test ./...": // it would run this test again, so CI must run it
-		captured(d, `(?m)^(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
+		captured(d, `(?m)^\t(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
 	case "./nines lab cap": // it does not end, so CI must open it in a browser
-		captured(d, `(?m)^(\.ci/lab )`, projectFile(d, ".ci/run"))
+		captured(d, `(?m)^\t(\.ci/lab )`, projectFile(d, ".ci/run"))
 	case "./nines sweep replicas --year --goal 99.99%": // it is slow, so TestCurveLessons runs it
 		return d.enter(command + "--dry-run")
 	default:
