@@ -31,8 +31,9 @@ func WritePNG(w io.Writer, f Figure) error { return Style{}.WritePNG(w, f) }
 // WriteCSV writes the data of the figure, tidy: one row for each value, names
 // of the columns first, times in nanoseconds; what is missing is empty. Values are
 // those that the axis names: on an axis of Nines, availabilities in per cent.
+// A name that a spreadsheet would take for a formula gets an apostrophe before it.
 func WriteCSV(w io.Writer, f Figure) error {
-	return csv.NewWriter(w).WriteAll(f.table())
+	return csv.NewWriter(w).WriteAll(withoutFormulas(f.table()))
 }
 
 // Style is for whom a figure is drawn. The zero value suits a screen.
