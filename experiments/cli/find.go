@@ -14,6 +14,7 @@ import (
 	"nines/experiments/find"
 	"nines/experiments/formula"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -99,7 +100,7 @@ type searchAnswer interface {
 func (f *searching) finish(answer searchAnswer, record keptFile, asJSON []byte, name string, design, file *experiments.File) error {
 	files := []keptFile{record}
 	if design != nil {
-		head := "# " + document.Printable(answer.Headline()) + "\n# " + document.Printable(f.command()) + "\n"
+		head := yamledit.Comment("#", answer.Headline()+"\n"+f.command())
 		files = []keptFile{{name, append([]byte(head), document.Print(design.Written)...)}, record}
 	}
 	figure, lost := f.folder.keep(answer.Figure(), files...)

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 
 	"github.com/spf13/cobra"
@@ -85,11 +86,10 @@ func (a *app) writeTemplate(name string, args []string) error {
 // commented returns the text of a template with comments for a newcomer.
 func commented(template, file string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, `# Change this design until it looks like yours. Then:
-#   nines review %[1]s   what breaks, and what to change first
-#   nines year %[1]s     only the availability
-#   nines lab %[1]s      edit and watch it in a browser
-`, file)
+	b.WriteString(yamledit.Comment("#", fmt.Sprintf(`Change this design until it looks like yours. Then:
+  nines review %[1]s   what breaks, and what to change first
+  nines year %[1]s     only the availability
+  nines lab %[1]s      edit and watch it in a browser`, file)))
 	for line := range strings.Lines(template) {
 		if key, _, _ := strings.Cut(line, ":"); templateComments[key] != "" {
 			b.WriteString("\n" + templateComments[key] + "\n")

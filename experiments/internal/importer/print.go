@@ -6,8 +6,12 @@ import (
 	"unicode/utf8"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 )
+
+// Heading begins every scenario that an import makes.
+const Heading = "# Made by nines import"
 
 // lineMax is how long a map may be on one line, with its comment.
 const lineMax = 120
@@ -25,7 +29,7 @@ func (d *draft) print(tree *document.Node, isCompose bool) string {
 	} else if d.Traces == 0 {
 		from = from[1:]
 	}
-	fmt.Fprintf(&b, "# Made by nines import from %s. Put corrections in a separate file, and pass it with --with.\n", words.List(from, "and"))
+	fmt.Fprintf(&b, Heading+" from %s. Put corrections in a separate file, and pass it with --with.\n", words.List(from, "and"))
 	for _, e := range tree.Entries {
 		d.printEntry(&b, e, "", e.Key.Text == "systems" || e.Key.Text == "load")
 	}
@@ -46,19 +50,24 @@ func (d *draft) printEntry(b *strings.Builder, e document.Entry, indent string, 
 	case len(n.Entries) == 0, !forceBlock && fitsOneLine:
 		b.WriteString(line)
 	default:
-		if b.WriteString(key); d.comments[n].text != "" {
-			b.WriteString("  # " + comments[0])
+		if d.comments[n].text == "" {
+			comments = nil // they belong to the entries below
 		}
-		b.WriteByte('\n')
+		b.WriteString(key + lineEnd(comments))
 		for _, inner := range n.Entries {
 			d.printEntry(b, inner, indent+"  ", false)
 		}
 		return
 	}
-	if comments != nil {
-		b.WriteString("  # " + comments[0])
+	b.WriteString(lineEnd(comments))
+}
+
+// lineEnd ends a line with the first of some comments, if there is one.
+func lineEnd(comments []string) string {
+	if comments == nil {
+		return "\n"
 	}
-	b.WriteByte('\n')
+	return "  " + yamledit.Comment("#", comments[0])
 }
 
 // commentsIn returns the comments of n and its descendants, formatted for printing. If key is not empty, the comment

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/importer"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 )
 
@@ -20,7 +21,7 @@ func (m *Imported) QuestionsText(command string) string {
 	b.WriteString("## Questions that the imported files leave open, most important first. Each answer is a guess:\n")
 	b.WriteString("## correct it, remove the # before it, and import again. This file is never overwritten.\n")
 	b.WriteString("## Each import starts afresh, so add a --with for any other corrections file that you have.\n")
-	fmt.Fprintf(&b, "##   %s\n", strings.ReplaceAll(command, "\n", "\n## "))
+	b.WriteString(yamledit.Comment("##", "  "+command))
 	if open := len(m.blocking()); open > 0 {
 		fmt.Fprintf(&b, "## nines cannot report that the design passes until %s answered.\n", words.Agree(open, "question 1 is", fmt.Sprintf("questions 1 to %d are", open)))
 	}
@@ -31,10 +32,11 @@ func (m *Imported) QuestionsText(command string) string {
 		if q.Command != "" {
 			text = wrap(question) + "\n" + q.Command + "\n" + wrap(q.Advice)
 		}
+		b.WriteString("\n")
 		for line := range strings.Lines(text) {
-			b.WriteString("\n## " + strings.TrimSpace(line))
+			b.WriteString(yamledit.Comment("##", strings.TrimSpace(line)))
 		}
-		fmt.Fprintf(&b, "\n# %s\n", strings.Join(q.Answer, "\n# "))
+		b.WriteString(yamledit.Comment("#", strings.Join(q.Answer, "\n")))
 	}
 	return b.String()
 }
