@@ -3,6 +3,7 @@ package decode
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"time"
@@ -76,6 +77,7 @@ func (s *recorded) readRecording(source curve.Source) (r curve.Recording, err er
 	key := source.String()
 	_, whole := s.texts[source.File]
 	if !whole && s.texts[key] != "" {
+		s.compareSummary(key, source.File, func(file io.Reader) (string, error) { return curveSummary(source, file) })
 		if r, err = curve.ReadSummary(s.texts[key]); err != nil {
 			err = fmt.Errorf("%s: %w", source.File, err)
 		}
@@ -106,4 +108,18 @@ func (s *recorded) readRecording(source curve.Source) (r curve.Recording, err er
 	}
 	s.texts[key], s.read = r.Summary(), append(s.read, key)
 	return r, nil
+}
+
+// curveSummary returns what readRecording keeps of a large file.
+func curveSummary(source curve.Source, file io.Reader) (string, error) {
+	series, err := source.Series(file, source.Time)
+	if err != nil {
+		return "", err
+	}
+	r, err := source.Read(series)
+	if err != nil {
+		return "", err
+	}
+	r.Shorten(source.File)
+	return r.Summary(), nil
 }

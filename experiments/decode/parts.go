@@ -123,7 +123,7 @@ func (p *parts) Params() []param.Param {
 		{Name: "mutant", Value: param.Node(&p.mutant, "map"), Doc: "deliberate errors that the references must detect; see `mutant`"},
 		{Name: "figures", Value: param.Node(&p.figures, "list"), Doc: "the figures to draw; see `figures`"},
 		{Name: "products", Value: param.Node(&p.products, "map"), Doc: "product definitions, by name, which override the built-in ones. A scenario that is stored with results lists the products that it uses here, so that a later correction to a product does not change its result"},
-		{Name: "files", Value: param.Node(&p.files, "map"), Doc: "recorded values for empirical() and lifetimes(), by file name; values from files next to the scenario are copied here"},
+		{Name: "files", Value: param.Node(&p.files, "map"), Doc: "recorded values for empirical() and lifetimes(), by file name; values from files next to the scenario are copied here. A copy is used instead of its file, with a warning if they differ"},
 		{Name: "labels", Value: param.Node(&p.labels, "map"), Doc: "display names for the lab, slides and legends; see `labels`"},
 		{Name: "question", Value: param.Node(&p.question, "map"), Doc: "what students are asked before the run; see `question`"},
 		{Name: "tour", Value: param.Node(&p.tour, "list"), Doc: "moments at which the lab pauses and explains; see `tour`"},

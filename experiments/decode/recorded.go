@@ -32,6 +32,9 @@ import (
 //
 // A large file is read as a stream. Its summary is kept instead, under the text of
 // the distribution or of the curve.
+//
+// A copy wins over the file that it was made of, so that a scenario with copies gives the same
+// runs in every folder. If that file differs, there is a warning (see copies.go).
 
 // wholeMax is the size in bytes up to which a file is kept as it is.
 const wholeMax = 1 << 20
@@ -50,6 +53,9 @@ type recorded struct {
 	lenient    bool             // see isKept
 	remarks    []string         // what else there is to say of them
 	warnings   []string         // those remarks that doubt what a file means
+
+	compared map[string]bool // the copies that were compared with their files, by key
+	outdated []string        // the warnings of copies that differ from their files
 }
 
 func (s *recorded) remark(text string) { s.remarks = words.Once(s.remarks, text) }
@@ -67,6 +73,9 @@ func (s *recorded) tell(file *experiments.File) {
 	}
 	file.Remarks, file.Caveats = slices.Concat(s.remarks, file.Remarks), slices.Concat(doubts, file.Caveats)
 	file.DataWarnings, file.Warnings = s.warnings, file.Caveats.Warnings()
+	// These are about the scenario's folder, not about the runs. They are no caveats, because a
+	// results folder must be the same wherever it was made, and whenever it is drawn again.
+	file.Remarks, file.Warnings = slices.Concat(s.outdated, file.Remarks), slices.Concat(s.outdated, file.Warnings)
 }
 
 // Open returns a file of values that came with the scenario, or lies in its
@@ -80,13 +89,21 @@ func (s *recorded) Open(name string) (fs.File, error) {
 		s.texts[name] = text
 		s.read = append(s.read, name)
 	}
+	s.compareWhole(name)
 	return sample{strings.NewReader(s.texts[name])}, nil
 }
 
 // summary returns the summary of a table, or "" if its file is not large.
 func (s *recorded) summary(t dist.Table) (string, error) {
 	key := t.String()
-	if _, whole := s.texts[t.File]; whole || s.texts[key] != "" || s.failed[key] != nil {
+	_, whole := s.texts[t.File]
+	if !whole && s.texts[key] != "" {
+		s.compareSummary(key, t.File, func(file io.Reader) (string, error) {
+			text, err := dist.Summarize(file, t)
+			return withoutRemarks(text), err
+		})
+	}
+	if whole || s.texts[key] != "" || s.failed[key] != nil {
 		return s.texts[key], s.failed[key]
 	}
 	if size, err := s.size(t.File); err != nil || size <= wholeMax {
@@ -99,12 +116,17 @@ func (s *recorded) summary(t dist.Table) (string, error) {
 	defer file.Close()
 	text, err := dist.Summarize(file, t)
 	if s.failed[key] = err; err == nil {
-		// The wording of remarks must not change the hash. Warnings stay, because the file does not.
-		kept, _, _ := strings.Cut(strings.TrimSuffix(text, "\n"), "\n# ")
-		s.texts[key] = kept + "\n"
+		s.texts[key] = withoutRemarks(text)
 		s.read = append(s.read, key)
 	}
 	return text, err
+}
+
+// withoutRemarks returns what is kept of a summary. The wording of remarks must not change the
+// hash. Warnings stay, because the file does not.
+func withoutRemarks(summary string) string {
+	kept, _, _ := strings.Cut(strings.TrimSuffix(summary, "\n"), "\n# ")
+	return kept + "\n"
 }
 
 // size returns the bytes of a plain file in the folder of the scenario, or below
@@ -113,7 +135,7 @@ func (s *recorded) size(name string) (int64, error) {
 	switch {
 	case s.outside == nil:
 		return 0, errors.New("cannot be read, because this scenario has no folder: put the values into the scenario, under `files`")
-	case !fs.ValidPath(name) || strings.ContainsAny(name, `\:`):
+	case !isPlainPath(name):
 		return 0, errors.New("is not the path of a file in the scenario's folder, or below it, such as data/latency.csv")
 	}
 	info, err := fs.Stat(s.outside, name)
@@ -190,7 +212,8 @@ func (s *recorded) once(all []*document.Error) []*document.Error {
 
 func newRecorded(outside fs.FS) *recorded {
 	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution),
-		recordings: make(map[string]curve.Recording), curves: make(map[string]*workloads.Curve), failed: make(map[string]error), wrong: make(map[string]bool)}
+		recordings: make(map[string]curve.Recording), curves: make(map[string]*workloads.Curve), failed: make(map[string]error), wrong: make(map[string]bool),
+		compared: make(map[string]bool)}
 }
 
 // use lets distributions name the files of s.
