@@ -24,6 +24,7 @@ func (r *reviewing) answer(file *experiments.File, each []*present.Review) error
 	)...)
 	if lost == nil {
 		out.Results = r.folder.dir
+		r.warnOfAdjustments(each)
 	}
 	lost = cmp.Or(lost, r.junit.write(out.Expectations()))
 	switch {
@@ -59,6 +60,19 @@ func nameImproved(each []*present.Review) (files []keptFile) {
 		files = append(files, keptFile{one.ImprovedFile, []byte(remedies[len(remedies)-1].Text)})
 	}
 	return files
+}
+
+// warnOfAdjustments says what differs in the improved files besides the remedies.
+func (r *reviewing) warnOfAdjustments(each []*present.Review) {
+	for _, one := range each {
+		remedies := one.Advice.Remedies
+		if len(remedies) == 0 {
+			continue
+		}
+		for _, adjustment := range remedies[len(remedies)-1].Adjustments {
+			r.printWarnings(one.ImprovedFile + ": " + adjustment)
+		}
+	}
 }
 
 // improvedPaths names the improved files, the first one with its folder.

@@ -51,6 +51,8 @@ type Remedy struct {
 
 	// Text is the scenario with this remedy and those before it. It is not stored, and empty after a Rejection.
 	Text string `json:"-"`
+	// Adjustments say what else had to change in the Text, such as an axis of its study.
+	Adjustments []string `json:"-"`
 }
 
 // Change is an entry of the catalog, applied to a system.

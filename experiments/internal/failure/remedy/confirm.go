@@ -69,7 +69,7 @@ func (s *search) describe(made *candidate) Remedy {
 
 func (s *search) recommend(r Remedy) {
 	if s.Write != nil {
-		r.Text = s.Write(s.design.file)
+		r.Text, r.Adjustments = s.Write(s.design.file)
 	}
 	s.advice.Remedies, s.advice.Improved = append(s.advice.Remedies, r), s.result
 	s.advice.Rejected = slices.DeleteFunc(slices.Clone(s.advice.Rejected), r.includes)

@@ -18,8 +18,8 @@ type Options struct {
 	Registry *experiments.Registry
 	Work     int64 // no screening begins after so many events
 
-	// Write returns the Text of a remedy, given the changed design. It may be nil.
-	Write func(design *experiments.File) string
+	// Write returns the Text and the Adjustments of a remedy, given the changed design. It may be nil.
+	Write func(design *experiments.File) (text string, adjustments []string)
 
 	Progress func(work int64) // hears of the work so far, from any goroutine; may be nil
 	Known    func(Advice)     // hears of the advice after each remedy; may be nil

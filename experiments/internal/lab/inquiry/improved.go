@@ -1,6 +1,7 @@
 package inquiry
 
 import (
+	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -10,17 +11,33 @@ import (
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// improved returns the user's text with a changed design in the place of a variant. Where the text
-// cannot be edited so, it returns the design alone, and says so.
-func (r Review) improved(variant string, design *experiments.File) string {
+// improved returns the user's text with a changed design in the place of a variant, and a sentence
+// for all else that had to change. These are also at the top of the text.
+func (r Review) improved(variant string, design *experiments.File) (text string, adjustments []string) {
+	text, adjustments = r.redesigned(variant, design)
+	for _, adjustment := range slices.Backward(adjustments) {
+		text = yamledit.Comment("#", "nines review: "+adjustment) + text
+	}
+	return text, adjustments
+}
+
+// redesigned keeps as much as it can: the user's text, or what that says, or at least the design.
+func (r Review) redesigned(variant string, design *experiments.File) (text string, adjustments []string) {
+	within := func(text string) (string, []string, error) {
+		return sketch.Redesign(sketch.Source{Name: r.File.Name, Text: text, Variant: variant}, design.Written, r.Registry)
+	}
 	text, err := r.reviewedText()
 	if err == nil {
-		text, err = sketch.Redesign(sketch.Source{Name: r.File.Name, Text: text, Variant: variant}, design.Written, r.Registry)
+		text, adjustments, err = within(text)
 	}
-	if err != nil {
-		return "# The changes could not be made in the original text, so its comments are not here.\n" + string(document.Print(design.Written))
+	if err == nil {
+		return text, adjustments
 	}
-	return text
+	text, adjustments, err = within(string(document.Print(yamledit.With(r.File.Written, []string{"files"}, r.File.Tree.Get("files")))))
+	if err == nil {
+		return text, append(adjustments, "the comments are missing, because the original text could not be edited")
+	}
+	return string(document.Print(design.Written)), []string{"this is only the design, without the comments, title, study and figures, because the original text could not be edited"}
 }
 
 // reviewedText returns the user's text with the settings, assumed rates and recorded files of the

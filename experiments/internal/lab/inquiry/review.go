@@ -86,7 +86,7 @@ func (r Review) Advise(s *experiments.Scenario, review *present.Review) (err err
 	work := dist.Saturate(budgetsForRemedies * float64(r.Share()))
 	review.Advice, err = remedy.Search(r.File, s, review.Study, remedy.Options{
 		Registry: r.Registry, Work: work,
-		Write:    func(design *experiments.File) string { return r.improved(s.Name, design) },
+		Write:    func(design *experiments.File) (string, []string) { return r.improved(s.Name, design) },
 		Progress: func(done int64) { r.advanced(Remedies, done, work) },
 		Known: func(advice remedy.Advice) {
 			review.Advice = advice
