@@ -80,6 +80,8 @@ type app struct {
 	code     int          // of a command that did what it should
 	shortage atomic.Int64 // of memory: how much there was for runs that needed more
 
+	outputs []*string // the values of all output flags; those that were not given are empty
+
 	interrupt *interruption
 	serving   bool // a signal is the normal end of the command
 

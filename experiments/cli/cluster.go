@@ -77,6 +77,9 @@ func (d *clusterSweep) makeOrder() error {
 	case strings.Trim(filepath.Base(string(d.typed())), `./\`) == "":
 		return misused("%s cannot be replaced by a results folder: name one inside it", d.into)
 	}
+	if err := d.spare(h.patch, h.program); err != nil {
+		return err
+	}
 	d.shard = run.Shard{Index: 1, Count: h.shards} // what a task would refuse is refused now
 	err := d.prepare()
 	if d.shard = (run.Shard{}); err != nil {

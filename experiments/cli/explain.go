@@ -143,7 +143,7 @@ func (a *app) explainElse(name string, c *choice) error {
 	}
 	p := a.page()
 	p.Verbose = c.verbose
-	a.printWarnings(f.DataWarnings...)
+	a.warnOfFiles(f)
 	p.Heading(name + ", a scenario")
 	p.Line("")
 	p.Scenario(f)

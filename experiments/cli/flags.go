@@ -118,7 +118,7 @@ func instantFlag(to *sim.Time) flagValue {
 }
 
 // fileFlag takes the name of a file that can be written: whether there can be
-// such a file is found out before anything is run.
+// such a file is found out before anything is run. Commands declare it through outputFlag.
 func fileFlag(to *string) flagValue {
 	return flagValue{"FILE", "", func(name string) error {
 		if name == "" {

@@ -72,6 +72,9 @@ explain challenge describes how to write a challenge.`,
 			if err := g.open(args[0]); err != nil {
 				return err
 			}
+			if err := g.spareHandIns(args[1:]); err != nil {
+				return err
+			}
 			if !command.Flags().Changed("seed") {
 				g.seed = g.file.Study.Seed
 			}
@@ -82,7 +85,7 @@ explain challenge describes how to write a challenge.`,
 	seed := seedFlag(&g.seed)
 	seed.initial = ""
 	flags.Var(seed, "seed", "random seed with which all files are graded (default: that of the challenge)")
-	flags.VarP(fileFlag(&g.output), "output", "o", "write the grades to this CSV file")
+	flags.VarP(a.outputFlag(&g.output), "output", "o", "write the grades to this CSV file")
 	flags.Var(instantFlag(&g.patience), "patience", "time limit for the runs of each file (default: 2m)")
 	flags.VarP(countFlag(&a.workers), "workers", "j", "number of parallel runs (default: one per core); does not affect results")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
@@ -93,7 +96,7 @@ func (g *grading) open(name string) (err error) {
 	if g.file, err = g.load(name, nil); err != nil {
 		return err
 	}
-	g.printWarnings(g.file.DataWarnings...)
+	g.warnOfFiles(g.file)
 	if course.ChallengeOf(g.file) == nil {
 		return misused("%s has no challenge\nnines explain challenge describes how to write one", name)
 	}

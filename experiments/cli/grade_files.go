@@ -14,6 +14,17 @@ import (
 	"nines/experiments/internal/platform/untrusted"
 )
 
+// gradesHeading begins a table of grades, also after a spreadsheet has saved it.
+var gradesHeading = regexp.MustCompile(`^\x{feff}?"?file"?[,;\t]"?status\b`)
+
+// spareHandIns keeps the table from replacing a student's file. An earlier table may lie among these.
+func (g *grading) spareHandIns(paths []string) error {
+	if gradesHeading.Match(beginningOf(g.output)) {
+		return nil
+	}
+	return g.spareBelow(paths...)
+}
+
 // keep writes the table. That of a grading which was stopped replaces no earlier one.
 func (g *grading) keep(all []graded, stopped bool) error {
 	if g.output == "" {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"io/fs"
@@ -63,7 +64,7 @@ directory too.`,
 		RunE: func(_ *cobra.Command, args []string) error { return m.do(args) },
 	}
 	flags := command.Flags()
-	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
+	flags.VarP(a.outputFlag(&m.output), "output", "o", "write the scenario to this file")
 	flags.Var(textsFlag(&m.with, "FILE", "the name of a file"), "with", "apply the corrections in this file to the imported scenario (repeatable)")
 	flags.Var(namesFlag(&m.profiles), "profile", "also import the services of this Compose profile (repeatable)")
 	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "import this environment instead of production")
@@ -84,13 +85,23 @@ func (m *importing) do(paths []string) error {
 	if p.end(); err != nil {
 		return misused("%w", err)
 	}
+	// A search of folders may also have read the scenario of an earlier import.
+	if !bytes.Contains(beginningOf(m.output), []byte(importer.Heading)) {
+		if err := m.spare(sources.Paths...); err != nil {
+			return err
+		}
+	}
+	data := new(dataFolder)
 	if root, err := os.OpenRoot(filepath.Dir(m.output)); err == nil {
 		defer root.Close()
-		o.Folder = root.FS()
+		data.root, o.Folder = root, data
 	}
 	made, err := importer.New(&sources, o)
 	if err != nil {
 		return misused("%w", err)
+	}
+	if err := m.spare(data.opened...); err != nil {
+		return err
 	}
 	if m.output != "" {
 		if err := atomicfile.Write(m.output, []byte(made.Scenario)); err != nil {
@@ -162,8 +173,13 @@ func (m *importing) checkOutput(inputs []string) error {
 	} else if err != nil {
 		return misused("%w", err)
 	}
-	if includesFile(inputs, m.output) {
-		return misused("%s is an input too: name another file with -o", name)
+	if err := m.spare(inputs...); err != nil {
+		return err
+	}
+	if slices.Contains(inputs, stdin) {
+		if err := m.spareStdin(); err != nil {
+			return err
+		}
 	}
 	if there.Mode().Type()&^fs.ModeSymlink == 0 && !m.force {
 		return misused("%s already exists: add --force to replace it\nto keep your edits across imports, put them in a separate file and pass it with --with", name)

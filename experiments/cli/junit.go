@@ -10,9 +10,9 @@ import (
 // junitFile is the value of --junit. Its path is empty without that flag.
 type junitFile struct{ path string }
 
-// declare adds the flag. cases says what the command judges.
-func (j *junitFile) declare(flags *pflag.FlagSet, cases string) {
-	flags.Var(fileFlag(&j.path), "junit", "write "+cases+" to this file as JUnit XML, for CI")
+// declareJUnit adds the flag. cases says what the command judges.
+func (a *app) declareJUnit(flags *pflag.FlagSet, j *junitFile, cases string) {
+	flags.Var(a.outputFlag(&j.path), "junit", "write "+cases+" to this file as JUnit XML, for CI")
 }
 
 // write keeps the expectations of a document as test cases, if the flag was given.

@@ -53,7 +53,7 @@ func (r *running) merge(dirs []string) error {
 	if r.resume { // a pattern such as parts/* may match what the last merge has left
 		dirs = slices.DeleteFunc(dirs, r.isOwn)
 	}
-	if err := r.spare(dirs); err != nil {
+	if err := cmp.Or(r.stayOutside(dirs), r.spareBelow(dirs...), r.spareResumed()); err != nil {
 		return err
 	}
 	shards, err := results.ReadShards(dirs, r.registry)
@@ -93,8 +93,8 @@ func (r *running) isOwn(dir string) bool {
 	return r.into != "" && (dir == out || dir == out+".partial") && !isShardFolder(dir)
 }
 
-// spare refuses to write into one of the folders that are merged.
-func (r *running) spare(dirs []string) error {
+// stayOutside refuses to write into one of the folders that are merged.
+func (r *running) stayOutside(dirs []string) error {
 	var given []os.FileInfo
 	var names []string
 	for _, dir := range dirs {
@@ -118,13 +118,7 @@ func enclosing(path string) (places []os.FileInfo) {
 	if path == "" {
 		return nil
 	}
-	for !isThere(path) && filepath.Dir(path) != path {
-		path = filepath.Dir(path)
-	}
-	if here, err := os.Getwd(); err == nil && !filepath.IsAbs(path) {
-		path = here + string(filepath.Separator) + path // Join would resolve .. before the links
-	}
-	path, _ = filepath.EvalSymlinks(path) // what cannot be followed cannot be written to
+	path = realPath(path)
 	for below := ""; path != below; path, below = filepath.Dir(path), path {
 		if info, err := os.Stat(path); err == nil {
 			places = append(places, info)

@@ -115,7 +115,7 @@ func (a *app) plot(dir string, f *plotFlags) error {
 // keepDrawn writes files and prints their names. None takes the place of a stored file.
 func (a *app) keepDrawn(into string, files []keptFile) error {
 	beside := ""
-	if replacesStored(into, files) {
+	if replacesStored(realPath(into), files) {
 		beside = redrawnDir
 		a.say("%s has stored files that are drawn differently now: they stay, and the new ones are in %s", into, filepath.Join(into, beside))
 	}
@@ -131,7 +131,7 @@ func (a *app) keepDrawn(into string, files []keptFile) error {
 }
 
 // replacesStored tells whether files would change what was stored in a folder, which may be
-// that of any result, or its folder of figures.
+// that of any result, or its folder of figures. dir is a realPath.
 func replacesStored(dir string, files []keptFile) bool {
 	if answered(dir) != "" {
 		return slices.ContainsFunc(files, func(file keptFile) bool {
@@ -141,9 +141,9 @@ func replacesStored(dir string, files []keptFile) bool {
 	}
 	within := ""
 	manifest, err := results.ReadManifest(dir)
-	if whole, _ := filepath.Abs(dir); err != nil && filepath.Base(whole) == results.PlotsDir {
+	if err != nil && filepath.Base(dir) == results.PlotsDir {
 		within = results.PlotsDir
-		manifest, err = results.ReadManifest(filepath.Dir(whole))
+		manifest, err = results.ReadManifest(filepath.Dir(dir))
 	}
 	return err == nil && slices.ContainsFunc(files, func(file keptFile) bool { return manifest.Allows(path.Join(within, file.name), file.text) != nil })
 }

@@ -74,7 +74,7 @@ func (r *running) resultFlags(command *cobra.Command, work string) {
 	flags := command.Flags()
 	flags.VarP(folderFlag(&r.into), "out", "o", "save the results in this folder, which must be empty or new")
 	flags.BoolVar(&r.resume, "resume", false, "resume an interrupted "+work+" in the folder given by -o")
-	r.junit.declare(flags, "the expectations")
+	r.declareJUnit(flags, &r.junit, "the expectations")
 	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, or a fault never occurred")
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress and no remarks on standard error, only warnings")
@@ -141,6 +141,9 @@ func (r *running) do() error {
 
 // prepare reads the scenario and makes the plan.
 func (r *running) prepare() error {
+	if err := r.spareResumed(); err != nil {
+		return err
+	}
 	if r.year != "" {
 		return r.prepareYears()
 	}
@@ -164,6 +167,16 @@ func (r *running) prepare() error {
 		return misused("%w", err)
 	}
 	return r.checkShard()
+}
+
+// spareResumed keeps outputs away from what --resume reads: a finished folder, an unfinished one,
+// or the shards of a cluster.
+func (r *running) spareResumed() error {
+	if !r.resume || r.into == "" {
+		return nil
+	}
+	dir := filepath.Clean(r.into)
+	return cmp.Or(r.spareResults(dir), r.spareResults(dir+".partial"), r.spareBelow(cluster.Folder(dir).Work()))
 }
 
 // openFolder makes the results folder, or goes on with one, before anything is

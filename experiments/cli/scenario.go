@@ -15,6 +15,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/untrusted"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim/words"
 )
 
@@ -39,15 +40,20 @@ func (a *app) decode(name string, raw []byte, settings []string) (*experiments.F
 	if _, shipped := a.registry.Open(experiments.Lessons, name); shipped && len(settings) == 0 {
 		return decode.File(name, raw, settings, a.registry)
 	}
-	folder, err := os.OpenRoot(filepath.Dir(name)) // which no link leads out of
+	root, err := os.OpenRoot(filepath.Dir(name)) // which no link leads out of
 	if err != nil {
 		return nil, misused("%w", err)
 	}
-	defer folder.Close()
+	defer root.Close()
 	if !utf8.ValidString(name) {
 		name = untrusted.Path(name)
 	}
-	return decode.FileIn(folder.FS(), name, raw, settings, a.registry)
+	folder := &dataFolder{root: root}
+	file, err := decode.FileIn(folder, name, raw, settings, a.registry)
+	if err != nil {
+		return nil, err
+	}
+	return file, a.spare(folder.opened...)
 }
 
 // remark says how the inputs of a scenario were understood.
@@ -63,6 +69,16 @@ func (a *app) printRemarks(file *experiments.File, remarks []string) {
 	}
 }
 
+// warnOfFiles prints the warnings about the files of a scenario, but not those about its design.
+func (a *app) warnOfFiles(file *experiments.File) {
+	ofDesign := file.Caveats.Without(caveat.DoubtfulData, caveat.GuessedEncoding).Warnings()
+	for _, warning := range file.Warnings {
+		if !slices.Contains(ofDesign, warning) {
+			a.printWarnings(warning)
+		}
+	}
+}
+
 // printWarnings writes to standard error, with -q too.
 func (a *app) printWarnings(warnings ...string) {
 	for _, warning := range warnings {
@@ -72,6 +88,9 @@ func (a *app) printWarnings(warnings ...string) {
 
 func (a *app) read(name string) ([]byte, error) {
 	if name == stdin {
+		if err := a.spareStdin(); err != nil {
+			return nil, err
+		}
 		return readScenario(name, a.in)
 	}
 	if raw, ok := a.registry.Open(experiments.Lessons, name); ok {
@@ -79,6 +98,9 @@ func (a *app) read(name string) ([]byte, error) {
 	}
 	if !isPath(name) {
 		return nil, a.unknownScenario(name)
+	}
+	if err := a.spare(name); err != nil {
+		return nil, err
 	}
 	return readFile(name)
 }

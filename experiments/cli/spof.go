@@ -56,7 +56,7 @@ nines explain spof tells how to read the answer.`,
 	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs per failure (default: 1 to 6, more where the outcome is uncertain)")
 	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "simulated time to observe each failure (default: until the systems reach a steady state)")
 	flags.BoolVar(&w.strict, "strict", false, "also exit with code 1 if the failure of one of several regions causes a lasting outage")
-	w.junit.declare(flags, "the verdict on each variant")
+	w.declareJUnit(flags, &w.junit, "the verdict on each variant")
 	a.answerFlags(command, &w.options.Seed, &w.settings, &w.folder)
 	return command
 }

@@ -28,6 +28,9 @@ func (a *app) stored(dir string) (*results.Stored, error) {
 	case err != nil:
 		return nil, misused("%w", err)
 	}
+	if err := a.spareResults(dir); err != nil {
+		return nil, err
+	}
 	s, err := results.Read(dir, a.registry)
 	if err != nil {
 		return nil, misused("%w\n%s was made by %s", err, dir, maker(manifest))

@@ -78,7 +78,7 @@ func (t *tracing) flags(command *cobra.Command) {
 	flags.Var(instantFlag(&t.filter.To), "to", "only events that begin before this time")
 	flags.Var(countFlag(&t.operation), "operation", "only events caused by the client operation with this number")
 	flags.Var(nameFlag(&t.filter.Cause), "cause", "only events with this cause, as printed after the arrow in the log")
-	flags.Var(fileFlag(&t.diagram), "diagram", "draw a space-time diagram to this file: .svg, .pdf, .png, or .csv for its numbers")
+	flags.Var(t.outputFlag(&t.diagram), "diagram", "draw a space-time diagram to this file: .svg, .pdf, .png, or .csv for its numbers")
 	flags.Var(nameFlag(&t.output), "output", "print what this system has computed, and no events")
 	flags.Var(traceFormatFlag(&t.format), "format", "log, or otlp for failed and slow requests as OpenTelemetry JSON")
 	flags.Var(t.start.flag(), "start", "with --format otlp: the start date of the run, or now to make the requests end at the current time")

@@ -85,7 +85,7 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", rescueHelp)
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping the time in which nothing changes")
-	y.junit.declare(flags, "the verdicts on the goal and the expectations")
+	y.declareJUnit(flags, &y.junit, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"maps"
 	"path"
 	"slices"
 
@@ -117,7 +118,19 @@ func (s *search) run() error {
 	if s.err == nil {
 		s.conclude()
 	}
+	s.notePathsRead()
 	return s.err
+}
+
+// notePathsRead fills in Sources.Paths.
+func (s *search) notePathsRead() {
+	s.Paths = slices.AppendSeq(append(s.Paths, s.traces...), maps.Keys(s.referred))
+	for name, f := range s.parsed {
+		if f != nil {
+			s.Paths = append(s.Paths, name)
+		}
+	}
+	slices.Sort(s.Paths)
 }
 
 // meter reports progress in bytes.

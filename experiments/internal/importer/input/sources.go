@@ -24,6 +24,7 @@ type Sources struct {
 	Choices   []Choice // the description that was read, then its alternatives; empty if the user left no choice
 	Gaps      []Gap
 	Configs   []appconfig.File // empty if there are traces
+	Paths     []string         // of the files that were recognized or referred to, whether or not they were chosen
 
 	HasEnvironment bool // the files that were taken are those of Environment
 
