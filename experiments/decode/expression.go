@@ -115,7 +115,7 @@ func (d *decoder) check(s *experiments.Scenario, e *experiments.Expression) erro
 			}
 		}
 		message := fmt.Sprintf("system %q is %s: only %s has this measure", p.Name, words.A(p.Kind.Kind), words.List(having, "or"))
-		return mistake.Error{Kind: mistake.NotMeasured, Name: p.Name, Message: message}
+		return mistake.Error{Name: p.Name, Message: message}
 	}
 	if e.Unit() == experiments.Recovery && e.Quantile() == 1 {
 		return errors.New("runs cannot show the longest possible time: use a percentile below p100")

@@ -12,9 +12,7 @@ import (
 )
 
 // This file queries the user's corrections. A workload is a deployed program, and a load is an entry under the
-// scenario's `load` key. A workload's Product is "" for a service; its Sign is the evidence for a guessed product, or
-// "" if the image identifies it; Operated means that a Kubernetes operator manages it. callgraph.Plain converts a
-// name to its spelling in the scenario.
+// scenario's `load` key. callgraph.Plain converts a name to its spelling in the scenario.
 
 // correctionList holds the user's corrections (--with), flattened to one entry per value. The import consults it
 // early, so that it keeps any system that they refer to, even one that it would otherwise exclude.
@@ -109,26 +107,12 @@ func (c correction) setsServiceKey() bool {
 	return len(c.path) > 2 && c.path[0] == "systems" && slices.Contains(serviceKeys, c.path[2])
 }
 
-// reclassify applies the user's corrections to a workload that was classified as a store or broker. It becomes a
-// service if they set `kind: service`, or if the classification was a guess and they set keys that only a service
-// has. If they give an operator-managed store another kind, the detected product's settings are dropped.
-func (c correctionList) reclassify(w *workload.Workload) {
-	name := callgraph.Plain(w.Name)
-	// OtherStore and OtherBroker stand for products that nines has no model of.
-	isGuess := w.Sign != "" || w.Product == workload.OtherStore || w.Product == workload.OtherBroker
-	for _, one := range c {
-		// A removal of the system, of a whole key, or of an open question in missing-calls says nothing about the
-		// kind.
-		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingCallsKey)
-		makesCall := one.isAtOrBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
-		setsKind := one.isAtOrBelow("systems", name, "kind")
-		treatsAsService := one.setsServiceKey() || makesCall
-		switch {
-		case w.Product == "" || !one.isAtOrBelow("systems", name) || dropsKey:
-		case setsKind && one.value.Text == callgraph.Service, isGuess && treatsAsService:
-			w.Program, w.Keys = workload.Program{}, nil
-		case setsKind && one.value.Text != w.Product && w.Operated:
-			w.Product, w.Keys = one.value.Text, nil
+// kindOf returns the kind that the last such correction sets for a system, or "".
+func (c correctionList) kindOf(system string) string {
+	for _, one := range slices.Backward(c) {
+		if one.isAtOrBelow("systems", system, "kind") && !one.isRemoval() {
+			return one.value.Text
 		}
 	}
+	return ""
 }

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/input"
@@ -24,11 +23,12 @@ const howToChoose = "Choose one with --environment NAME."
 
 // selection is the part of the input that is imported: the traces and workloads of one environment.
 type selection struct {
-	sources   *input.Sources
-	traced    []spans.Span
-	workloads []workload.Workload
-	choices   []input.Choice // tell the user what was selected, and the alternatives
-	gaps      []input.Gap    // parts of the input that were not read
+	sources    *input.Sources
+	traced     []spans.Span
+	namespaces environments.Choice // the zero value takes all
+	workloads  []workload.Workload
+	choices    []input.Choice // tell the user what was selected, and the alternatives
+	gaps       []input.Gap    // parts of the input that were not read
 
 	traceNotes, workloadNotes []string
 }
@@ -54,7 +54,6 @@ func selectEnvironment(sources *input.Sources, wanted string, c correctionList) 
 	if !sources.IsCompose() {
 		s.chooseNamespaces(wanted, traces.Name, c)
 	}
-	appconfig.Ask(sources.Configs, s.workloads, wanted) // adds what files such as application.yml suggest
 	return s, nil
 }
 
@@ -110,7 +109,8 @@ func (s *selection) reportChoice(format string, args ...any) {
 // some stores exist only in the excluded environments.
 func (s *selection) keep(choice environments.Choice) {
 	all := s.workloads
-	s.workloads, s.workloadNotes = s.sources.Manifests.WorkloadsIn(choice)
+	s.namespaces = choice
+	s.workloads, s.workloadNotes = s.sources.WorkloadsIn(choice, nil)
 	s.reportChoice("The manifests have several environments: imported %s, and excluded %s. "+howToChoose,
 		words.Some(words.Quoted(choice.Taken), namesShown), words.Some(words.Quoted(choice.Left), namesShown))
 	var called []string
@@ -150,7 +150,7 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 	if err != nil {
 		return nil // New reports the same error later
 	}
-	workloads, _ := s.sources.Manifests.WorkloadsIn(choice)
+	workloads, _ := s.sources.WorkloadsIn(choice, nil)
 	d := newDraft(merge(graph, slices.Clone(workloads), nil))
 	d.scenario() // fills d.usedNames
 	for _, w := range workloads {

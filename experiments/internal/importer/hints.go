@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -18,40 +17,41 @@ import (
 // This file explains errors in the corrections, which are the user's overrides (--with). mistake.Of returns the
 // structured cause of an error, with the name or value that was rejected.
 
-// withHints adds hints to the errors that corrections cause, explaining how the import classified the systems and
-// zones involved. The corrections may have been valid for an earlier import. drafted is the uncorrected tree.
+// withHints adds hints to the errors that corrections cause, explaining how the import counted the machines and
+// named the zones involved. The corrections may have been valid for an earlier import. drafted is the uncorrected tree.
 func (d *draft) withHints(err error, drafted *document.Node) error {
-	placed, ok := errors.AsType[*document.Errors](err)
-	if !ok {
-		return err
-	}
-	for _, e := range placed.List {
+	for _, e := range positioned(err) {
 		cause := mistake.Of(e)
 		hints := []string{e.Hint, d.hintOfZones(cause)}
 		for _, s := range d.Systems {
-			hints = append(hints, d.hintOfKind(e, s), hintOfMachines(cause.Name, s, drafted))
+			hints = append(hints, hintOfMachines(cause.Name, s, drafted))
 		}
 		e.Hint = strings.Join(slices.DeleteFunc(hints, func(hint string) bool { return hint == "" }), "; ")
 	}
 	return err
 }
 
-// hintOfKind returns a hint if the error comes from treating s as a service when it was imported as a store, and
-// otherwise "".
-func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
-	if s.Kind == callgraph.Service || !d.inNoTrace[s] {
-		return ""
-	}
-	inLine := namePattern.FindAllString(e.Source, -1) // the words of the YAML line with the error
-	hasServiceKey := slices.ContainsFunc(d.corrections, func(c correction) bool {
-		return c.isAtOrBelow("systems", s.Name) && (c.setsServiceKey() || c.isAtOrBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
+// addHintsOfKind adds a hint to each error of a failed attempt that `kind: service` on a store would remove.
+func (j *job) addHintsOfKind(failed attempt) {
+	d := failed.draft
+	blamed := filter(d.stores(), func(s *callgraph.System) bool {
+		isKindOpen := d.inNoTrace[s] && !d.corrections.changesPath("systems", s.Name, "kind")
+		return isKindOpen && len(d.errorsAbout(s, failed.err)) > 0
 	})
-	cause := mistake.Of(e)
-	// NotMeasured: the scenario asks for a metric that this kind of system does not have.
-	if lacksMeasure := cause.Kind == mistake.NotMeasured && cause.Name == s.Name; !hasServiceKey && !lacksMeasure {
-		return ""
+	if len(blamed) == 0 {
+		return
 	}
-	return fmt.Sprintf("%[1]q was imported with kind %[2]s: if it is a service, write systems.%[1]s.kind: service", s.Name, s.Kind)
+	remaining := positioned(j.withServices(failed, blamed).err)
+	for _, s := range blamed {
+		for _, e := range d.errorsAbout(s, failed.err) {
+			// The column may differ: a store rejects the value of a key that a service does not know.
+			remains := slices.ContainsFunc(remaining, func(other *document.Error) bool { return other.File == e.File && other.Line == e.Line })
+			if !remains {
+				hint := fmt.Sprintf("%[1]q was imported with kind %[2]s: if it is a service, write systems.%[1]s.kind: service", s.Name, s.Kind)
+				e.Hint = strings.TrimPrefix(e.Hint+"; "+hint, "; ")
+			}
+		}
+	}
 }
 
 var machineName = regexp.MustCompile(`^([\w-]+)\.\d+$`)

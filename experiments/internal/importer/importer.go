@@ -13,8 +13,10 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -83,41 +85,67 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes := slices.Concat(sources.Notes, taken.traceNotes, taken.workloadNotes)
 	if err := checkSize(len(taken.workloads)); err != nil { // before the merge, whose time grows faster than their number
 		return nil, err
 	}
+	j := &job{taken, o, corrections}
 	if len(taken.traced)+len(taken.workloads) == 0 {
-		return nil, errors.New(strings.Join(append([]string{"the input has no spans and no services to import"}, notes...), "\n"))
+		return nil, errors.New(strings.Join(append([]string{"the input has no spans and no services to import"}, j.notes()...), "\n"))
 	}
-	graph, err := taken.graph(corrections)
+	return j.importWithKinds()
+}
+
+// job holds what all attempts at one import share.
+type job struct {
+	*selection
+	options     Options
+	corrections correctionList
+}
+
+// notes returns the notes on the input, as it was last read.
+func (j *job) notes() []string { return slices.Concat(j.sources.Notes, j.traceNotes, j.workloadNotes) }
+
+// model merges the traces with the workloads. A merge modifies both, so each builds its own graph, and only the
+// first, which has no corrected kinds, may use the workloads of the selection.
+func (j *job) model(kinds workload.Kinds) (*model, error) {
+	if kinds != nil {
+		j.workloads, j.workloadNotes = j.sources.WorkloadsIn(j.namespaces, kinds)
+	}
+	appconfig.Ask(j.sources.Configs, j.workloads, j.options.Environment) // adds what files such as application.yml suggest
+	graph, err := j.graph(j.corrections)
 	if err != nil {
 		return nil, err
 	}
-	out := &Import{Traces: graph.Traces, Spans: len(taken.traced), Fit: []Fit{}, Choices: taken.choices}
-	m := merge(graph, taken.workloads, corrections)
+	m := merge(graph, j.workloads, j.corrections)
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err
 	}
-	m.addUnreadInputGaps(taken.gaps)
-	d := newDraft(m)
+	m.addUnreadInputGaps(j.gaps)
+	return m, nil
+}
+
+// finish drafts the scenario of the latest model, corrects it and validates it.
+func (j *job) finish(m *model, kinds workload.Kinds) attempt {
+	o, d := j.options, newDraft(m)
+	out := &Import{Traces: m.Traces, Spans: len(j.traced), Fit: []Fit{}, Choices: j.choices}
 	// The placeholders let a correction remove a key that this import did not write.
 	uncorrected := d.scenario()
 	drafted := m.corrections.withRemovalPlaceholders(uncorrected)
 	tree, err := d.correct(drafted, o)
 	if err != nil {
-		return nil, d.withHints(err, drafted)
+		return attempt{kinds: kinds, draft: d, tree: drafted, err: err}
 	}
 	tree = d.listMissingCalls(drafted, tree) // lists the gaps that the corrections leave open
 	d.markUncorrectedEntries(uncorrected, tree)
-	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
+	out.Scenario, out.Questions = d.print(tree, j.sources.IsCompose()), d.questions(tree)
 	if o.Corrections != nil { // an invalid corrected scenario is never written, so errors must not name the output file
 		o.Name = "the corrected scenario"
 	}
-	if out.file, out.invalid = decode.FileIn(o.Folder, o.Name, []byte(out.Scenario), nil, o.Registry); out.invalid != nil && o.Corrections != nil {
-		return nil, d.withHints(d.locateErrors(tree, o, out.invalid), drafted)
+	out.file, out.invalid = decode.FileIn(o.Folder, o.Name, []byte(out.Scenario), nil, o.Registry)
+	if out.invalid != nil && o.Corrections != nil {
+		return attempt{kinds: kinds, draft: d, tree: drafted, err: d.locateErrors(tree, o, out.invalid)}
 	}
-	out.Notes = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...)
+	out.Notes = append([]string{}, slices.Concat(j.notes(), m.Notes, m.notes)...)
 	out.Guesses = d.guessesIn(tree)
 	out.Unknown = m.unknowableProperties()
 	hasFailureRates := out.file != nil && slices.ContainsFunc(out.file.Scenarios()[0].Faults, modes.IsRisk)
@@ -129,7 +157,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	if out.file != nil {
 		out.Warnings = out.file.Caveats.Without(caveat.Guessed, caveat.MissingCall).Warnings()
 	}
-	return out, nil
+	return attempt{made: out}
 }
 
 func checkSize(systems int) error {

@@ -50,9 +50,6 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 		loadTested:           map[string]bool{},
 		corrections:          c,
 	}
-	for i := range workloads {
-		c.reclassify(&workloads[i])
-	}
 	// A primary and its replicas, for example, become one workload.
 	workloads, m.notes = workload.JoinClusters(workloads, c.mentionsWorkload)
 	for _, s := range g.Systems {
@@ -75,6 +72,7 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c correctionList) 
 	if g.Traces > 0 && onlyDeclared != nil {
 		m.note("In the manifests, but in no trace: %s.", words.List(words.Quoted(onlyDeclared), "and"))
 	}
+	m.noteImpliedServices()
 	m.addOutsideStores()
 	slices.SortFunc(g.Systems, byName)
 	m.connect()

@@ -13,7 +13,7 @@ import (
 
 // conditionalKeys lists the keys, besides serviceKeys, that an import writes only for some inputs.
 var conditionalKeys = []string{
-	"failover", "balance", "redispatch", "eject", "service-after", "calls", // of a system
+	"failover", "settings", "balance", "redispatch", "eject", "service-after", "calls", // of a system
 	"chance", "with", "timeout", "deadline", "retry", "budget", "bulkhead", // of a call
 	"keys", // of a load
 }

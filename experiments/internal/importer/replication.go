@@ -21,7 +21,10 @@ const kafkaCopiesMax, votersMax = 9, 9
 // hasUnreplicatedQueue reports whether w has several brokers but no sign of replicated queues, so that each queue
 // depends on one broker.
 func hasUnreplicatedQueue(w *workload.Workload) bool {
-	return w != nil && w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
+	if w == nil || w.CorrectedKind != "" {
+		return false
+	}
+	return w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
 }
 
 // brokerLossStopsWrites reports whether w is a Kafka cluster in which losing one broker stops writes to that broker's
@@ -54,7 +57,7 @@ func (d *draft) replication(k *mapBuilder, s *callgraph.System, machines int64) 
 	case w.Product == "cassandra":
 		settings.set("replication_factor", d.guess("1", "the files do not show its keyspaces"))
 	}
-	if settings != nil {
+	if settings != nil && cmp.Or(w.CorrectedKind, w.Product) == w.Product { // another kind would reject them
 		k.set("settings", settings.node())
 	}
 }

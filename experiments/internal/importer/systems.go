@@ -70,8 +70,9 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.consumers(&k, s, kind)
 	default:
 		failsOver := d.workloads[s] != nil && d.workloads[s].Failover
-		// "primary" is the generic store with a primary and standbys.
-		if machines > 1 && !failsOver && slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind) {
+		// The guess must also suit the kind that a correction gives it.
+		mayFailOver := hasStandbys(kind) && hasStandbys(cmp.Or(d.corrections.kindOf(s.Name), kind))
+		if machines > 1 && !failsOver && mayFailOver {
 			k.set("failover", d.guess("false", "manifests do not show whether a replica takes over"))
 		}
 		d.connections(&k, s)
@@ -82,6 +83,11 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.replication(&k, s, machines)
 	}
 	return k.node()
+}
+
+// hasStandbys reports whether a kind has a primary and standbys. "primary" is the generic store of that sort.
+func hasStandbys(kind string) bool {
+	return slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind)
 }
 
 // meanConcurrency returns the mean number of requests in flight at s, by Little's law, and how many of those are

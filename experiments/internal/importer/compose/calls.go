@@ -23,7 +23,7 @@ type wiring struct {
 }
 
 // findCalls identifies each workload's program and builds the call graph. all[i] belongs to p.Services[i].
-func (p *Project) findCalls(all []workload.Workload) {
+func (p *Project) findCalls(all []workload.Workload, corrected workload.Kinds) {
 	net := wiring{map[string][]*workload.Workload{}, map[string][]*workload.Workload{}}
 	var running []*workload.Workload
 	for i, s := range p.Services {
@@ -37,7 +37,7 @@ func (p *Project) findCalls(all []workload.Workload) {
 		net.askAboutLinks(w, s)
 		p.route(all, s, w)
 	}
-	workload.Conclude(running)
+	workload.Conclude(running, corrected)
 }
 
 // identify sets the workload's program, aliases and startup dependencies from its service.

@@ -48,7 +48,7 @@ func (s Service) setKeys(w *workload.Workload, swarm bool) {
 		w.Guesses["supervisor.start"] = "the files do not give the startup time"
 	}
 	if w.Product != "" {
-		if settings, _ := s.commandSettings(w.Product); settings != nil {
+		if settings, _ := s.commandSettings(w.Product); settings != nil && w.CorrectedKind == "" {
 			w.Keys = append(w.Keys, mapKey("settings", settings...))
 		}
 		return

@@ -13,7 +13,10 @@ import (
 // question for the user. Auxiliary roles are load generators, jobs, admin tools and telemetry.
 
 // Workloads returns a workload for each active service, and notes on what was ignored or approximated.
-func (p *Project) Workloads() ([]workload.Workload, []string) {
+func (p *Project) Workloads() ([]workload.Workload, []string) { return p.WorkloadsWith(nil) }
+
+// WorkloadsWith is like Workloads, but corrected overrules the kinds that the files suggest.
+func (p *Project) WorkloadsWith(corrected workload.Kinds) ([]workload.Workload, []string) {
 	all := make([]workload.Workload, len(p.Services))
 	pools, swarm := p.pools(), p.isSwarm()
 	for i, s := range p.Services {
@@ -24,7 +27,7 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 			all[i].Guesses["machines"] = guess // the reason, which becomes a comment in the scenario
 		}
 	}
-	p.findCalls(all)
+	p.findCalls(all, corrected)
 	for i, s := range p.Services {
 		s.setKeys(&all[i], swarm)
 	}

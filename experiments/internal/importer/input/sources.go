@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/compose"
+	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/importer/workload"
@@ -53,10 +54,16 @@ func (s *Sources) Workloads() ([]workload.Workload, []string) {
 		s.cachedReading = nil
 		return r.workloads, r.notes
 	}
+	return s.WorkloadsIn(environments.Choice{}, nil)
+}
+
+// WorkloadsIn is like Workloads, but omits the namespaces that choice excludes, and corrected overrules the kinds
+// that the files suggest.
+func (s *Sources) WorkloadsIn(choice environments.Choice, corrected workload.Kinds) ([]workload.Workload, []string) {
 	if s.project != nil {
-		return s.project.Workloads()
+		return s.project.WorkloadsWith(corrected)
 	}
-	return s.Manifests.Workloads()
+	return s.Manifests.WorkloadsIn(choice, corrected)
 }
 
 // Read adds one file, which may be compressed with gzip. It cannot refer to others.

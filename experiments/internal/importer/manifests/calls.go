@@ -18,7 +18,7 @@ import (
 
 // findCalls builds the call graph from the addresses in the containers' configuration. All systems are identified
 // first, because the meaning of an address depends on the role of its target.
-func (c *cluster) findCalls() {
+func (c *cluster) findCalls(corrected workload.Kinds) {
 	for _, s := range c.systems {
 		s.identify()
 	}
@@ -33,7 +33,7 @@ func (c *cluster) findCalls() {
 	for _, s := range c.systems {
 		s.askAboutOtherNamespaces()
 	}
-	workload.Conclude(c.workloads()) // revises roles and calls with the whole call graph
+	workload.Conclude(c.workloads(), corrected) // revises roles and calls with the whole call graph
 }
 
 func (c *cluster) workloads() (all []*workload.Workload) {

@@ -33,11 +33,12 @@ type cluster struct {
 // Workloads returns the workloads sorted by name, and notes on what was ignored or approximated. The result does
 // not depend on the order in which files and documents were read.
 func (s *Set) Workloads() ([]workload.Workload, []string) {
-	return s.WorkloadsIn(environments.Choice{})
+	return s.WorkloadsIn(environments.Choice{}, nil)
 }
 
 // WorkloadsIn is like Workloads, but omits the workloads that only the excluded environments, such as staging, need.
-func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, notes []string) {
+// corrected overrules the kinds that the manifests suggest.
+func (s *Set) WorkloadsIn(choice environments.Choice, corrected workload.Kinds) (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
 		hosts: map[string][]host{}, noteSubjects: map[string][]string{}, unread: map[string]int{}, calledExternalServices: map[*object]bool{}}
 	for _, kind := range s.unread {
@@ -50,7 +51,7 @@ func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, 
 	c.findAutoscalers()
 	c.findDisruptionBudgets()
 	c.findIstioRules()
-	c.findCalls()
+	c.findCalls(corrected)
 	c.excludeOperators()
 	c.keepEnvironment(choice)
 	c.askAboutUnread()

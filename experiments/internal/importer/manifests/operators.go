@@ -99,6 +99,9 @@ func (s *system) writeStoreKeys() {
 		s.note("for a database or broker, only the replica count and placement are read")
 		return
 	}
+	if s.CorrectedKind != "" { // they are the settings of another product
+		return
+	}
 	k, settings := s.keys(), s.keys()
 	for _, name := range slices.Sorted(maps.Keys(by.Settings)) {
 		if needsStandby := name != "max_connections"; s.Machines > 1 || !needsStandby {

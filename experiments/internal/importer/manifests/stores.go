@@ -81,7 +81,7 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 // example, a Deployment of three PostgreSQL pods is three unrelated databases, and provides no redundancy.
 func (s *system) countUnreplicatedAsOne() {
 	hasStableNames := s.Operated || s.largestMember().Kind == "StatefulSet"
-	holdsData := s.Product != "" && s.Product != "memcached"
+	holdsData := s.Product != "" && s.Product != "memcached" && s.CorrectedKind == ""
 	// KnowsPeers looks for any evidence of clustering, such as replication settings or Sentinels.
 	isUnreplicated := holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers()
 	if isUnreplicated {
@@ -98,7 +98,8 @@ func (s *system) countUnreplicatedAsOne() {
 // hasDatabasePerPod reports whether each pod of an application runs a database container whose data no other pod has.
 // Caches do not count. The database must be recognized by its image, because a pooler listens on the same port.
 func (s *system) hasDatabasePerPod() bool {
-	return s.Product == "" && slices.ContainsFunc(s.largestMember().pod().Containers, func(c container) bool {
+	isApplication := s.Product == "" && s.CorrectedKind == "" // otherwise the user has said that it is no database
+	return isApplication && slices.ContainsFunc(s.largestMember().pod().Containers, func(c container) bool {
 		program := workload.Identify(c.programEvidence())
 		return program.IsDatabase() && program.Sign == "" && !c.programEvidence().Elects(program.Product)
 	})

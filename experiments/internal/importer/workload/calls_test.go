@@ -19,7 +19,7 @@ func followed(text string) (summary string, w *Workload) {
 		}
 		return found, ""
 	})
-	Conclude(all)
+	Conclude(all, nil)
 	parts := slices.Clone(w.Calls)
 	for _, store := range w.Outside {
 		parts = append(parts, "outside:"+store.Product)
@@ -89,7 +89,7 @@ func TestFollow(t *testing.T) {
 func TestAStoreIsKnownByItsCallers(t *testing.T) {
 	web, ledger := &Workload{Name: "web"}, &Workload{Name: "ledger"}
 	web.Follow(settings("X=mongodb://ledger/books"), func(Address) ([]*Workload, string) { return []*Workload{ledger}, "" })
-	Conclude([]*Workload{web, ledger})
+	Conclude([]*Workload{web, ledger}, nil)
 	if ledger.Product != "mongodb" || ledger.Sign == "" {
 		t.Errorf("got %+v, want a guess of mongodb", ledger.Program)
 	}

@@ -11,13 +11,14 @@ import (
 // addresses but the files do not define. Miss records a missing call: a possible dependency that becomes a question
 // for the user. A hint is a missing call that only a setting such as DB_PASSWORD suggests.
 
-// Conclude refines roles, calls and missing calls with evidence that needs the whole call graph. Call it once,
-// after [Workload.Follow] has run for every workload.
-func Conclude(all []*Workload) {
+// Conclude refines roles, calls and missing calls with evidence that needs the whole call graph, and with the
+// kinds that the user gives. Call it once, after [Workload.Follow] has run for every workload.
+func Conclude(all []*Workload, kinds Kinds) {
 	named := make(map[string]*Workload, len(all))
 	for _, w := range all {
 		named[w.Name] = w
 		w.reviseProgram()
+		w.correctKind(kinds[w.Name])
 	}
 	dropSharedAddresses(all, named)
 	for _, w := range all {
@@ -130,7 +131,7 @@ func dropSharedAddresses(all []*Workload, named map[string]*Workload) {
 // dropExplainedHints removes each hint (see MissingCall.isHint) that a known store, another missing call or an
 // earlier hint accounts for. For example, DB_PASSWORD raises no question if the workload calls a database.
 func (w *Workload) dropExplainedHints(named map[string]*Workload) {
-	known := w.calledPrograms(named)
+	known := append(w.calledPrograms(named), w.overruled) // a store that became a service still has its own password
 	for _, name := range w.Calls {
 		known = append(known, named[name].calledPrograms(named)...) // as behind a pooler
 	}
@@ -156,7 +157,7 @@ func (w *Workload) calledPrograms(named map[string]*Workload) (all []Program) {
 		if to := named[name]; to.Role == Sentinel {
 			all = append(all, Program{Product: "redis"})
 		} else {
-			all = append(all, to.Program)
+			all = append(all, to.recognized())
 		}
 	}
 	for _, outside := range w.Outside {
@@ -187,7 +188,7 @@ func (w *Workload) guessMissingTargets(all []Workload) {
 // couldLeadTo reports whether a workload matches the missing call: by product for a store, and otherwise by name.
 func (m MissingCall) couldLeadTo(to *Workload) bool {
 	if m.store != nil {
-		return m.store.couldBe(to.Program) && to.Replication.Roles != OnlyControllers // clients call Kafka's brokers
+		return m.store.couldBe(to.recognized()) && to.Replication.Roles != OnlyControllers // clients call Kafka's brokers
 	}
 	if m.Kind == "" || to.Role.IsAuxiliary() { // Kind is "" if m is not about a single address
 		return false
@@ -220,7 +221,7 @@ func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
 	for _, other := range all {
 		unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool {
 			isAsked := slices.ContainsFunc(other.MissingCalls, func(asked MissingCall) bool { return asked.store == m.store })
-			return isAsked || m.store.couldBe(other.Program)
+			return isAsked || m.store.couldBe(other.recognized())
 		})
 		for _, known := range other.Outside {
 			outside = slices.DeleteFunc(outside, func(s OutsideStore) bool { return s.Host == known.Host })

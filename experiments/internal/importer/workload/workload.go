@@ -9,7 +9,10 @@ type Workload struct {
 	Namespace string   // "" if the manifests name none
 	Aliases   []string // further names that traces may have for it, best first: OTEL_SERVICE_NAME, Services, the label app
 	Program
-	Machines int64 // at least 1
+	// CorrectedKind is the kind that the user gives a store or broker in place of the recognized one, or "". What
+	// follows from the recognized product, such as its settings or that its pods share no data, then does not apply.
+	CorrectedKind string
+	Machines      int64 // at least 1
 	// Zones means that its pods are spread over zones. ZoneNames has those that the manifests name.
 	Zones     bool
 	ZoneNames []string
@@ -43,10 +46,11 @@ type Workload struct {
 	Image     string // or what it is built from
 	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
-	knowsOwnAddress     bool   // its settings contain its own address, as a shared env file would
-	knowsSentinels      bool   // its settings mention Redis Sentinel
-	isAddressedByOthers bool   // another workload has its address, not just a startup dependency on it
-	calledAsStore       *store // the store whose protocol its callers use, or nil
+	knowsOwnAddress     bool    // its settings contain its own address, as a shared env file would
+	knowsSentinels      bool    // its settings mention Redis Sentinel
+	isAddressedByOthers bool    // another workload has its address, not just a startup dependency on it
+	calledAsStore       *store  // the store whose protocol its callers use, or nil
+	overruled           Program // what it was recognized as, if the user made it a service
 }
 
 // Egress is how the calls of a workload reach their callees.

@@ -16,7 +16,6 @@ const (
 	UnknownKey       // a map has a key that nobody reads
 	MissingKey       // a map lacks a key; it may lack several, all at one position
 	Explained        // the message says what to do, so no hint is guessed from the value
-	NotMeasured      // the named system is of a kind that lacks the measure
 )
 
 // Error is a mistake without its position.
