@@ -53,15 +53,22 @@ func TestWhatOnlyAServiceTakesMakesADoubtfulStoreOne(t *testing.T) {
 		"faults.f: {maintenance: index, at: 1s}":                                      one,
 		"faults.f: {crash: index.3, at: 1s}":                                          one,
 		"expect: [sojourn(index) < 1s]":                                               one,
-		"{systems.logs.failover: false, faults.f: {errors: index, at: 1s}}":                  one,
+		"{systems.logs.failover: false, faults.f: {errors: index, at: 1s}}":           one,
 		"{systems.logs.shed: 1s, faults.f: {errors: index, at: 1s}}":                  both,
 		"{faults.f: {errors: index, at: 1s}, expect: [sojourn(logs) < 1s]}":           both,
 		"load.more: {calls: index, open: 1/s, deadline: 1s}\nsystems.index.shed: 10s": one,
+		"systems.twin: {like: index, threads: 3}":                                     one, // the error names no store
 		"faults.f: {crash: index.1, at: 1s}":                                          "systems.index = {kind: primary, replicas: 1}",
 	})
 	for _, image := range []string{"keydb", "nats", "shop-postgres"} {
 		wantsOfEach(t, withStores(image), map[string]string{"faults.f: {errors: index, at: 1s}": service})
 	}
+}
+
+func TestATracedServiceWhoseFilesSuggestAStore(t *testing.T) {
+	traced := traces(30, "web server x 0+9\n web client GET 1+5 server.address=index")
+	made, tree := imported(t, "systems.index.service: 5ms", traced, withStores("elasticsearch"))
+	wants(t, made, tree, "systems.index.machines = 3\nsystems.index.deploy = {}")
 }
 
 func TestAStoreOfAnotherKindKeepsItsPods(t *testing.T) {

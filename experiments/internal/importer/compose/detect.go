@@ -23,8 +23,9 @@ var (
 	serviceKeys = slices.Concat(legacyKeys, strings.Fields(`configs cpus depends_on deploy develop healthcheck init logging
 		network_mode networks platform profiles pull_policy scale secrets stop_grace_period sysctls tmpfs`))
 
-	servicesLine = regexp.MustCompile(`(?m)^services:[ \t\r]*(#.*)?$`)
-	imageLine    = regexp.MustCompile(`(?m)^[ \t\x{a0}]+(image|build):`)
+	// Each pattern matches block style, and flow style or JSON.
+	servicesKey = regexp.MustCompile(`(?m)^services:[ \t\r]*(#.*)?$|(^|[{,]\s*)"?services"?:\s*\{\s*["'\w]`)
+	imageKey    = regexp.MustCompile(`(?m)(^[ \t\x{a0}]+|[{,]\s*"?)(image|build)"?:`)
 )
 
 // Is reports whether a text is a Compose file or an override file. It also accepts invalid YAML that looks like
@@ -48,8 +49,40 @@ func Is(text []byte) bool {
 	return false
 }
 
+// MayOverride reports whether a text has only the top-level keys of a Compose file. That holds for an override that
+// sets just networks or volumes, but is too little to recognize a file without another sign.
+func MayOverride(text []byte) (hasKeys bool) {
+	if len(text) > yamltree.BytesMax {
+		return false
+	}
+	for root, problem := range yamltree.Documents(text) {
+		if problem != nil {
+			return false
+		}
+		for _, top := range root.Content {
+			isEmpty := top.ShortTag() == "!!null"
+			if !isEmpty && !hasOnlyTopKeys(top) {
+				return false
+			}
+			hasKeys = hasKeys || len(top.Content) > 0
+		}
+	}
+	return hasKeys
+}
+
+// hasOnlyTopKeys reports whether a node is a mapping without keys that Compose does not know. Old files keep their
+// anchors under any key.
+func hasOnlyTopKeys(top *yaml.Node) bool {
+	for key, value := range entries(top) {
+		if !slices.Contains(topKeys, key) && value.Anchor == "" {
+			return false
+		}
+	}
+	return top.Kind == yaml.MappingNode
+}
+
 // resembles recognizes a Compose file without parsing it.
-func resembles(text []byte) bool { return servicesLine.Match(text) && imageLine.Match(text) }
+func resembles(text []byte) bool { return servicesKey.Match(text) && imageKey.Match(text) }
 
 // entries yields the entries of a mapping, skipping "x-" extension keys. It yields nothing for other nodes.
 func entries(n *yaml.Node) iter.Seq2[string, *yaml.Node] {
@@ -66,16 +99,14 @@ func entries(n *yaml.Node) iter.Seq2[string, *yaml.Node] {
 // Helm values also have services with images.
 func isCurrent(top *yaml.Node) (found bool) {
 	for key, value := range entries(top) {
-		switch {
-		case key == "services":
+		switch key {
+		case "services":
 			found = found || slices.ContainsFunc(value.Content, isService) && value.Kind == yaml.MappingNode
-		case key == "include":
+		case "include":
 			found = found || slices.ContainsFunc(value.Content, isInclude) && value.Kind == yaml.SequenceNode
-		case !slices.Contains(topKeys, key) && value.Anchor == "":
-			return false
 		}
 	}
-	return found
+	return found && hasOnlyTopKeys(top)
 }
 
 func isService(n *yaml.Node) bool {

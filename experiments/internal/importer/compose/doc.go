@@ -4,10 +4,9 @@
 //
 // # Why not compose-go
 //
-// Its loader adds 1.0 MB to a gzipped js/wasm program that already reads YAML and JSON (v2.16.2), which
-// would break the lab's limit of 9 MB. It also opens the files of include and env_file through package os,
-// so it can neither be confined to the given paths nor read files dropped into a browser. The tests compare
-// this reader with it, on fixed and on generated projects.
+// Its loader (v2.16.2) opens the files of include and env_file through package os, so it can neither be confined
+// to the given paths nor read files dropped into a browser. The tests compare this reader with it, on fixed and
+// on generated projects.
 //
 // A repository lacks some of what a running host has, so these differences are intended:
 //
@@ -15,7 +14,8 @@
 //     empty, and ${NAME:?} is a note. PWD is the project's directory.
 //   - If no profile is chosen, the production profile is active, or else one that the application needs to run.
 //   - A missing env file is replaced by .env.production or by an example file. Invalid lines are skipped.
-//   - An env_file, include or extends that cannot be read becomes a missing call.
+//   - An env_file, include or extends that cannot be read becomes a missing call. If such a file or a .env
+//     exists, a note says why it was not read.
 //   - Keys that the import does not use are not checked. Numbers stay as they are written.
 //   - File format 1, which has no services key, is read too.
 //

@@ -44,19 +44,24 @@ type envOptions struct {
 	raw     bool              // quotes and dollar signs are literal
 }
 
-// envFile returns the variables of an env file, or of its template if the file is missing. whole is true only if
+// envFile returns the variables of an env file, or of its template if the file cannot be read. whole is true only if
 // the file itself was read and every line was valid.
 func (l *loader) envFile(file string, o envOptions) (values map[string]string, whole bool) {
 	if f, found := l.read(file); found {
 		return l.dotenv(f, o)
 	}
+	state := "is absent"
+	if l.noteUnread(file) {
+		state = "cannot be read"
+	}
 	for _, example := range examplesOf(file) {
 		if f, found := l.read(example); found {
-			l.note("%s is absent, so its variables are taken from %s.", file, path.Base(example))
+			l.note("%s %s, so its variables are taken from %s.", file, state, path.Base(example))
 			values, _ = l.dotenv(f, o)
 			maps.DeleteFunc(values, func(_, value string) bool { return value == "" }) // blanks to fill in
 			return values, false
 		}
+		l.noteUnread(example)
 	}
 	return nil, false
 }

@@ -3,6 +3,7 @@ package compose
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -19,6 +20,8 @@ const (
 	// mountedFilesMax is a heuristic: a mounted directory with more matching files probably holds code or data.
 	mountedFilesMax = 32
 )
+
+var errLargeMount = fmt.Errorf("it is mounted, and has more than %d KiB", mountedBytesMax>>10)
 
 var (
 	// configuration matches the files of a mounted directory that are read.
@@ -96,12 +99,15 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 			continue
 		}
 		f, found := l.read(source)
-		if !found || len(f.Text) > mountedBytesMax {
+		if len(f.Text) > mountedBytesMax { // evict a large file, such as a database dump, from the cache
+			l.files[source], l.readErrors[source], found = nil, errLargeMount, false
+		}
+		if !found {
 			isUnreadDirectory := l.configFilesByDir[source] == nil && configurationDirectory.MatchString(target)
 			unread = unread || isConfiguration(target) || isUnreadDirectory
-		}
-		if len(f.Text) > mountedBytesMax {
-			l.files[source] = nil // evict a large file, such as a database dump, from the cache
+			if isConfiguration(target) { // other mounts hold data, or are directories
+				l.noteUnread(source)
+			}
 		} else if isSmallText(f.Text) && l.chargeBytes(service.at, len(f.Text)) {
 			all = append(all, File{target, f.Text})
 		}

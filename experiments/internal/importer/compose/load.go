@@ -3,6 +3,7 @@ package compose
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"path"
 	"regexp"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/importer/yamltree"
+	"nines/experiments/internal/platform/untrusted"
 )
 
 const (
@@ -29,6 +31,7 @@ type loader struct {
 	legacy           bool                // a file uses format 1, so its overrides and bases are read that way too
 	work             int                 // bytes charged against workMax; see chargeBytes
 	files            map[string]*File    // cache of read; nil for a file that cannot be read
+	readErrors       map[string]error    // why Options.Read failed, by path
 	configFilesByDir map[string][]string // the files of configuration in each mounted directory
 	envFileVars      map[*node]variables // for the path of each env_file, the variables of the project that names it
 	unsetRequired    map[string]bool     // the variables that must be set, and are not
@@ -46,7 +49,8 @@ func Load(files []File, o Options) (*Project, error) {
 	if len(files) == 0 {
 		return nil, errors.New("there is no Compose file")
 	}
-	l := loader{options: o, files: map[string]*File{}, configFilesByDir: map[string][]string{}, envFileVars: map[*node]variables{}, unsetRequired: map[string]bool{}}
+	l := loader{options: o, files: map[string]*File{}, readErrors: map[string]error{},
+		configFilesByDir: map[string][]string{}, envFileVars: map[*node]variables{}, unsetRequired: map[string]bool{}}
 	in := scope{dir: path.Dir(files[0].Path)}
 	values, _ := l.envFile(path.Join(in.dir, ".env"), envOptions{})
 	in.vars = variables{values, {"PWD": "."}} // people run Compose in the project's directory
@@ -114,16 +118,34 @@ func (l *loader) read(file string) (File, bool) {
 	f, tried := l.files[file]
 	mustRead := !tried && l.err == nil && l.options.Read != nil && !unreadableLocation.MatchString(file)
 	if mustRead {
-		if text, err := l.options.Read(file); err == nil {
+		text, err := l.options.Read(file)
+		if err == nil {
 			f = &File{file, text}
 		}
-		l.files[file] = f
+		l.files[file], l.readErrors[file] = f, err
 		l.work += nodeBytes + len(file) // nodeBytes approximates the memory overhead of an entry
 	}
 	if f == nil {
 		return File{}, false
 	}
 	return *f, true
+}
+
+// NoteOnUnread returns the note for a file that exists, if err says that it cannot be read, and otherwise "".
+func NoteOnUnread(file string, err error) string {
+	if err == nil || errors.Is(err, fs.ErrNotExist) {
+		return ""
+	}
+	return fmt.Sprintf("%s was not read: %v.", untrusted.Path(file), err)
+}
+
+// noteUnread names a file that read has failed on, and reports whether it did so. It ignores an absent file.
+func (l *loader) noteUnread(file string) (exists bool) {
+	text := NoteOnUnread(file, l.readErrors[file])
+	if text != "" {
+		l.note("%s", text)
+	}
+	return text != ""
 }
 
 // mergeFiles merges files in order into one tree, after resolving the include and extends keys of each.
@@ -153,8 +175,9 @@ func (l *loader) documents(f File, in scope) []*node {
 
 // readReferenced reads the file that an include or extends names.
 func (l *loader) readReferenced(name *node, in scope) (File, bool) {
-	f, found := l.read(in.resolve(l.text(name)))
-	if !found {
+	file := in.resolve(l.text(name))
+	f, found := l.read(file)
+	if !found && !l.noteUnread(file) {
 		l.note("%v names a file that is absent or outside the given paths. Import a directory that holds it, or the output of docker compose config.", name.at)
 	}
 	return f, found

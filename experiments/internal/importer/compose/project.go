@@ -11,8 +11,8 @@ type File struct {
 // Options say which services run, and how to reach the files that a project refers to.
 type Options struct {
 	Profiles []string // replace COMPOSE_PROFILES of .env
-	// Read returns a file in UTF-8, or an error if it is outside the given paths or too large. If Read is nil, no
-	// referenced file is read.
+	// Read returns a file in UTF-8, or fs.ErrNotExist if it is absent or outside the given paths. Any other error
+	// is a clause that says why it cannot be read. If Read is nil, no referenced file is read.
 	Read func(path string) ([]byte, error)
 	// List returns the paths of the files in a mounted directory. It may be nil.
 	List func(directory string) []string

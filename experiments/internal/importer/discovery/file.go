@@ -32,6 +32,8 @@ type File struct {
 	Text    []byte // in UTF-8
 	Objects manifests.Set
 	Problem error // why it cannot be read, with its path
+	// IsOnlyOverride means that it is a Compose file only if it overrides another, because it defines no service.
+	IsOnlyOverride bool
 }
 
 var (
@@ -77,6 +79,18 @@ func Parse(name string, text []byte) *File {
 	}
 	return f
 }
+
+// ParseOverride returns the file for a text that may override a Compose file, or nil. It is meant for texts that
+// Parse does not recognize.
+func ParseOverride(name string, text []byte) *File {
+	if !compose.MayOverride(text) {
+		return nil
+	}
+	return &File{Path: name, Form: Compose, Text: text, IsOnlyOverride: true}
+}
+
+// IsDefaultOverride reports whether docker compose applies a file without being told to.
+func IsDefaultOverride(file string) bool { return slices.Contains(overrideNames, path.Base(file)) }
 
 // hasServices reports whether a text has a non-empty services key, or might have one but cannot be parsed.
 func hasServices(text []byte) bool {

@@ -2,6 +2,7 @@ package input
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -43,6 +44,7 @@ func isCompose(d *discovery.Description) bool { return d.Form == discovery.Compo
 // fatal.
 func (s *search) chooseNamed() {
 	r := &s.named
+	s.rejectLoneOverrides()
 	r.Found = discovery.Named(r.files, s)
 	if i := slices.IndexFunc(r.Readable, isCompose); i >= 0 {
 		if s.isUnordered { // dropped into a browser, so Survey must find the order in which to merge them
@@ -53,6 +55,22 @@ func (s *search) chooseNamed() {
 		s.fail(s.readingOf(r.Readable[i]).err)
 	}
 	s.choose(r)
+}
+
+// rejectLoneOverrides treats listed files without services as unrecognized, unless a Compose file is listed that
+// they can override.
+func (s *search) rejectLoneOverrides() {
+	isBase := func(f *discovery.File) bool { return f.Form == discovery.Compose && !f.IsOnlyOverride }
+	if slices.ContainsFunc(s.named.files, isBase) {
+		return
+	}
+	s.named.files = slices.DeleteFunc(s.named.files, func(f *discovery.File) bool {
+		if f.IsOnlyOverride {
+			s.unrecognized[f.Path] = fmt.Errorf("%s: this file is in no known format by itself: if it overrides a Compose file, name both", f.Path)
+			delete(s.parsed, f.Path)
+		}
+		return f.IsOnlyOverride
+	})
 }
 
 // choose sets r.chosen to the best description that has workloads. If the user gave profiles, Compose projects

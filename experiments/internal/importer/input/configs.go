@@ -15,7 +15,7 @@ import (
 func (s *search) readAppConfigs(r *root) {
 	for _, name := range r.configs {
 		isManifest := s.parsed[name] != nil && s.parsed[name].Problem == nil // such as an Application of Argo CD
-		isOfDeployment := path.Base(name) == ".env" && s.referred[name]
+		isOfDeployment := path.Base(name) == ".env" && (s.referred[name] || s.ofProjects[name])
 		if isManifest || isOfDeployment {
 			continue
 		}
@@ -24,6 +24,7 @@ func (s *search) readAppConfigs(r *root) {
 	}
 }
 
+// isConfig is also true of pipes and of links that cannot be followed, so that reading them leaves a note.
 func (e entry) isConfig() bool {
-	return e.mode.IsRegular() && appconfig.Is(e.path) && e.tier() == likely
+	return !e.mode.IsDir() && appconfig.Is(e.path) && tierOfFile(path.Base(e.path)) == likely
 }

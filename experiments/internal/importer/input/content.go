@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 
+	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
@@ -56,11 +57,12 @@ type damagedTraces struct{ error }
 func (d damagedTraces) Unwrap() error { return d.error }
 
 // read reads one file, which may be compressed with gzip. Traces are added to s.Spans, and f is then nil. A file
-// of any other known form is returned.
-func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) {
+// of any other known form is returned. mayOverride means that its name, or that the user listed it, suggests an
+// override of a Compose file.
+func (s *Sources) read(name string, r io.Reader, mayOverride bool) (f *discovery.File, err error) {
 	file, err := unpack(r)
 	if err == nil {
-		f, err = s.readPlain(name, file)
+		f, err = s.readPlain(name, file, mayOverride)
 	}
 	switch {
 	case file.err != nil:
@@ -75,7 +77,7 @@ func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) 
 
 // readPlain is read after decompression. It classifies the file by its first bytes, so that traces can be
 // streamed.
-func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error) {
+func (s *Sources) readPlain(name string, file *unpacked, mayOverride bool) (*discovery.File, error) {
 	raw := bufio.NewReaderSize(file, headSize)
 	start, _ := raw.Peek(binaryHeadSize) // the file keeps its error
 	if err := refuse(name, start, binarySigns); err != nil {
@@ -99,17 +101,31 @@ func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error
 		}
 	}
 	isCompose := composeMark.Match(head) && (trace == nil || !isJSON) // a format of logs may name a traceId
+	isCompose = isCompose || mayOverride && isJSON && trace == nil && compose.MayOverride(head)
 	// An excerpt of a JSON Lines file may start in mid-line, so a trace key is enough.
 	isTraces := manifest == nil && !isCompose && (isJSON || trace != nil)
 	if isTraces {
 		return nil, s.readTraces(name, text, trace != nil)
 	}
-	f, err := parse(name, text, file)
-	isUnrecognized := f == nil || f.Problem != nil && manifest == nil
-	if err == nil && isUnrecognized {
-		return nil, foreign{fmt.Errorf("%s: holds neither JSON traces, nor Kubernetes manifests, nor Compose services", name)}
+	whole, err := readText(text)
+	switch {
+	case err != nil:
+		return nil, err
+	case file.isTruncated: // YAML that is cut off may still be valid
+		return nil, io.ErrUnexpectedEOF
 	}
-	return f, err
+	f := discovery.Parse(name, whole)
+	if f == nil && mayOverride {
+		f = discovery.ParseOverride(name, whole)
+	}
+	isRecognized := f != nil && (f.Problem == nil || manifest != nil)
+	switch {
+	case isRecognized:
+		return f, nil
+	case len(whole) > manifests.BytesMax: // it was not parsed, so it may hold anything
+		return nil, foreign{fmt.Errorf("%s: a file of manifests or of Compose may have at most %d MiB", name, manifests.BytesMax>>20)}
+	}
+	return nil, foreign{fmt.Errorf("%s: holds neither JSON traces, nor Kubernetes manifests, nor Compose services", name)}
 }
 
 // readTraces adds the spans of a file. A parse error counts as damage only if the file has a trace key (hasMark).
@@ -133,18 +149,6 @@ func refuse(name string, head []byte, signs []sign) error {
 		}
 	}
 	return nil
-}
-
-// parse reads a whole file as manifests or Compose. It rejects a truncated gzip file.
-func parse(name string, r io.Reader, file *unpacked) (*discovery.File, error) {
-	text, err := readText(r)
-	switch {
-	case err != nil:
-		return nil, err
-	case file.isTruncated: // YAML that is cut off may still be valid
-		return nil, io.ErrUnexpectedEOF
-	}
-	return discovery.Parse(name, text), nil
 }
 
 // readText reads a file and converts it to UTF-8. An oversized file is returned undecoded, so that the caller's

@@ -23,7 +23,7 @@ type entry struct {
 
 // volume abstracts file access: the disk, or the files dropped into the lab in a browser.
 type volume interface {
-	// find returns an entry within the given paths.
+	// find returns an entry within the given paths. The error is fs.ErrNotExist if nothing is known to be there.
 	find(path string) (entry, error)
 	// entries lists a directory, sorted by name.
 	entries(dir entry) ([]entry, error)
@@ -32,7 +32,11 @@ type volume interface {
 	allow(path string)
 }
 
-var errOutside = errors.New("it lies outside the given paths")
+// Why find fails for a path that exists.
+var (
+	errOutside    = errors.New("it is behind a link that leads outside the given paths")
+	errBrokenLink = errors.New("it is a broken link")
+)
 
 // disk is the file system, restricted to the paths that the user gave.
 type disk struct {
@@ -113,10 +117,16 @@ func (d *disk) find(name string) (entry, error) {
 		return entry{}, fs.ErrNotExist
 	}
 	e, err := d.follow(name)
-	if e.isOutside {
+	switch {
+	case e.isOutside:
 		return entry{}, errOutside
+	case err == nil:
+		return e, nil
 	}
-	return e, err
+	if _, err := os.Lstat(name); err == nil {
+		return entry{}, errBrokenLink
+	}
+	return entry{}, fs.ErrNotExist
 }
 
 // follow resolves the links in a path, and marks a target outside the allowed paths.
@@ -148,9 +158,11 @@ func (d *disk) entries(dir entry) ([]entry, error) {
 func (d *disk) open(file entry) (io.ReadSeekCloser, error) { return os.Open(file.path) }
 
 // pathError leaves the name of the system call out of an error.
-func pathError(path string, err error) error {
+func pathError(path string, err error) error { return fmt.Errorf("%s: %w", path, withoutPath(err)) }
+
+func withoutPath(err error) error {
 	if inner, ok := errors.AsType[*fs.PathError](err); ok {
-		err = inner.Err
+		return inner.Err
 	}
-	return fmt.Errorf("%s: %w", path, err)
+	return err
 }

@@ -55,7 +55,7 @@ func (s *search) loadProject(d *discovery.Description) (*compose.Project, error)
 	}
 	o := compose.Options{Profiles: s.Profiles}
 	if files[0].Path != stdinName { // which has no directory
-		o.Read, o.List = s.text, s.List // for the files and directories that the project refers to
+		o.Read, o.List = s.textForProject, s.List // for the files and directories that the project refers to
 	}
 	if len(d.Projects) > 1 {
 		files = []compose.File{including(d.Projects)}

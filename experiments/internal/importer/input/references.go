@@ -1,11 +1,12 @@
 package input
 
 import (
-	"cmp"
 	"errors"
+	"fmt"
 	"path"
 	"slices"
 
+	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 )
@@ -13,43 +14,69 @@ import (
 // listedMax bounds a listing, because a container may mount the whole repository.
 const listedMax = 2000
 
-var errNoText = errors.New("it is not a regular file, or is too large")
+// Why a file that exists has no text.
+var (
+	errDirectory = errors.New("it is a directory")
+	errSpecial   = errors.New("it is a pipe, a socket or a device")
+	errTooLarge  = fmt.Errorf("it has more than %d MiB", manifests.BytesMax>>20)
+)
 
-// text returns a file that another refers to, such as an env file, in UTF-8, and marks it as referred to.
+// text returns a file that another refers to, such as an env file, in UTF-8, and marks it as referred to. An error
+// other than fs.ErrNotExist is a clause that tells the user why the file cannot be read.
 func (s *search) text(name string) ([]byte, error) {
 	e, err := s.volume.find(name)
-	if errors.Is(err, errOutside) && path.Base(name) == ".env" {
-		s.note("skipped links that lead outside the given paths: " + pathList([]string{name}))
-	}
-	if err != nil || !e.mode.IsRegular() {
-		return nil, cmp.Or(err, errNoText)
+	switch {
+	case err != nil:
+		return nil, err
+	case e.mode.IsDir():
+		return nil, errDirectory
+	case !e.mode.IsRegular(): // opening a pipe could block forever
+		return nil, errSpecial
 	}
 	file, err := s.volume.open(e)
 	if err != nil {
-		return nil, err
+		return nil, withoutPath(err)
 	}
 	defer file.Close()
 	text, err := readText(file)
 	if len(text) > manifests.BytesMax {
-		return nil, errNoText
+		return nil, errTooLarge
 	}
 	s.referred[name] = true
-	return text, err
+	return text, withoutPath(err)
+}
+
+// textForProject is text for a Compose project, which has its own notes on the files that it cannot read.
+func (s *search) textForProject(name string) ([]byte, error) {
+	s.ofProjects[name] = true
+	return s.text(name)
+}
+
+// noteUnread names a file that exists, if err says that it cannot be read.
+func (s *search) noteUnread(name string, err error) {
+	if text := compose.NoteOnUnread(name, err); text != "" {
+		s.note(text)
+	}
 }
 
 // Open implements [discovery.Tree].
 func (s *search) Open(name string) *discovery.File {
-	if s.parsed[name] == nil {
-		if text, err := s.text(name); err == nil {
-			s.parsed[name] = discovery.Parse(name, text)
-		}
+	if s.parsed[name] != nil {
+		return s.parsed[name]
+	}
+	text, err := s.text(name)
+	if err == nil {
+		s.parsed[name] = discovery.Parse(name, text)
+	} else if !errors.Is(err, errDirectory) { // a kustomization may list directories
+		s.noteUnread(name, err)
 	}
 	return s.parsed[name]
 }
 
 // Text implements [discovery.Tree].
 func (s *search) Text(name string) string {
-	text, _ := s.text(name) // what cannot be read is absent
+	text, err := s.text(name)
+	s.noteUnread(name, err)
 	return string(text)
 }
 

@@ -55,6 +55,9 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 	switch {
 	case s.isRepeated(e, t):
 	case e.mode.IsDir():
+		if discovery.FormByName(e.path) == discovery.Compose { // the user expects a file there
+			s.skipped = append(s.skipped, e.path)
+		}
 		for _, inner := range s.enter(r, e, t) {
 			if own := max(t, inner.tier()); own > t || inner.link != "" {
 				r.waiting[own] = append(r.waiting[own], inner)
@@ -156,7 +159,7 @@ func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 		err = pathError(e.path, failure)
 	} else {
 		defer file.Close()
-		f, err = s.read(e.path, countingReader{file, s.progress.count})
+		f, err = s.read(e.path, countingReader{file, s.progress.count}, discovery.IsDefaultOverride(e.path))
 	}
 	_, hasTraces := errors.AsType[damagedTraces](err)
 	isUnreadable := err != nil && !isUnsupportedFile(err) && !hasTraces

@@ -32,6 +32,7 @@ type search struct {
 	parsed       map[string]*discovery.File // by path
 	unrecognized map[string]error           // named files of no known form, by path
 	referred     map[string]bool            // the paths that were read because a file names them
+	ofProjects   map[string]bool            // the paths that a Compose project has tried to read
 	readings     map[*discovery.Description]*reading
 	traces       []string // the paths of the trace files that were read
 	skipped      []string // files of no known form
@@ -54,7 +55,8 @@ type root struct {
 
 func newSearch(s *Sources, v volume) *search {
 	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*discovery.File{},
-		unrecognized: map[string]error{}, referred: map[string]bool{}, readings: map[*discovery.Description]*reading{}}
+		unrecognized: map[string]error{}, referred: map[string]bool{}, ofProjects: map[string]bool{},
+		readings: map[*discovery.Description]*reading{}}
 }
 
 // add reads a file that the user gave. A directory is only queued, so that a file given both ways counts as listed
@@ -80,7 +82,8 @@ func (s *search) addNamed(name string, r io.Reader) {
 	if s.err != nil {
 		return
 	}
-	switch f, err := s.read(name, r); {
+	const mayOverride = true
+	switch f, err := s.read(name, r, mayOverride); {
 	case isUnsupportedFile(err):
 		s.unrecognized[name] = err
 	case err != nil:
