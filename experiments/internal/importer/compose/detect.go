@@ -26,6 +26,8 @@ var (
 	// Each pattern matches block style, and flow style or JSON.
 	servicesKey = regexp.MustCompile(`(?m)^services:[ \t\r]*(#.*)?$|(^|[{,]\s*)"?services"?:\s*\{\s*["'\w]`)
 	imageKey    = regexp.MustCompile(`(?m)(^[ \t\x{a0}]+|[{,]\s*"?)(image|build)"?:`)
+
+	sectionLine = regexp.MustCompile(`(?m)^(services|networks|volumes|configs|secrets):`)
 )
 
 // Is reports whether a text is a Compose file or an override file. It also accepts invalid YAML that looks like
@@ -56,8 +58,8 @@ func MayOverride(text []byte) (hasKeys bool) {
 		return false
 	}
 	for root, problem := range yamltree.Documents(text) {
-		if problem != nil {
-			return false
+		if problem != nil { // as in Is, so that Load can report the line
+			return sectionLine.Match(text)
 		}
 		for _, top := range root.Content {
 			isEmpty := top.ShortTag() == "!!null"

@@ -8,7 +8,6 @@ import (
 	"io"
 	"regexp"
 
-	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
@@ -49,6 +48,8 @@ var (
 	manifestMark = regexp.MustCompile(`(?m)(^|[{,-])\s*["']?apiVersion["']?\s*:`)
 	composeMark  = regexp.MustCompile(`(?m)^services:|[{,]\s*"?services"?\s*:\s*\{`)
 	traceMark    = regexp.MustCompile(`"(trace_?[iI][dD]|resource_?[sS]pans|batches)"\s*:`)
+	// composeStart matches a Compose file in flow style or JSON whose services come later, or not at all.
+	composeStart = regexp.MustCompile(`^\{\s*["']?(x-[\w.-]*|version|name|include|networks|volumes|configs|secrets|models)["']?\s*:`)
 )
 
 // damagedTraces is the error for a file of traces that cannot be read.
@@ -101,7 +102,7 @@ func (s *Sources) readPlain(name string, file *unpacked, mayOverride bool) (*dis
 		}
 	}
 	isCompose := composeMark.Match(head) && (trace == nil || !isJSON) // a format of logs may name a traceId
-	isCompose = isCompose || mayOverride && isJSON && trace == nil && compose.MayOverride(head)
+	isCompose = isCompose || mayOverride && trace == nil && composeStart.Match(head)
 	// An excerpt of a JSON Lines file may start in mid-line, so a trace key is enough.
 	isTraces := manifest == nil && !isCompose && (isJSON || trace != nil)
 	if isTraces {

@@ -134,6 +134,11 @@ func (s *search) reportSkipped() {
 	var asides, links, unlisted []string
 	for _, r := range s.dirs {
 		unlisted = append(unlisted, r.Unlisted...)
+		for _, f := range r.files {
+			if f.IsOnlyOverride && !s.isAnyChosen() { // it has nothing to override
+				s.skipped = append(s.skipped, f.Path)
+			}
+		}
 		for t, entries := range r.waiting {
 			for _, e := range entries {
 				switch {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"nines/experiments/internal/importer/manifests"
+	testtier "nines/sim/tier"
 )
 
 func TestAnOverrideNeedsNoServices(t *testing.T) {
@@ -48,9 +49,17 @@ func TestOtherFilesAreNoOverrides(t *testing.T) {
 	}
 }
 
+func TestAnInvalidOverrideIsRefusedWithItsLine(t *testing.T) {
+	tree(t, files{"compose.yaml": containers("web=2"), "more.yaml": "volumes:\n\tdata: {}\n"})
+	if err := new(Sources).ReadPaths([]string{"compose.yaml", "more.yaml"}, nil, nil); !strings.HasPrefix(fmt.Sprint(err), "more.yaml:2: ") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestAnOversizedFileIsRefusedForItsSize(t *testing.T) {
+	testtier.Middle(t)
 	padding := strings.Repeat("x", manifests.BytesMax)
-	for _, text := range []string{"services: {web: {image: a}}\n#" + padding, `{"services": {"web": {"image": "a"}}, "x-a": "` + padding + `"}`, "x-a: " + padding} {
+	for _, text := range []string{"services: {web: {image: a}}\n#" + padding, `{"x-a": "` + padding + `", "services": {"web": {"image": "a"}}}`, "x-a: " + padding} {
 		if err := new(Sources).Read("f", strings.NewReader(text)); !strings.Contains(fmt.Sprint(err), "at most 16 MiB") {
 			t.Errorf("%.30q: got %v", text, err)
 		}
