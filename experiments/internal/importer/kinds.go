@@ -110,10 +110,12 @@ func (j *job) withNeededServices(first attempt) attempt {
 		last = j.withServices(first, services)
 	}
 	// An error need not name its store. With all of them as services, the scenario has the kinds that the earliest
-	// imports gave it.
-	if last.err != nil && len(services) < len(doubtful) {
-		services = doubtful
-		last = j.withServices(first, services)
+	// imports gave it. Those that the corrections mention usually suffice, and leave fewer to be tried below.
+	mentioned := filter(doubtful, func(s *callgraph.System) bool { return d.corrections.mentions(s.Name) })
+	for _, more := range [][]*callgraph.System{mentioned, doubtful} {
+		if last.err != nil && len(more) > len(services) {
+			services, last = more, j.withServices(first, more)
+		}
 	}
 	if last.err != nil {
 		return last
