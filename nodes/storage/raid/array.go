@@ -80,9 +80,9 @@ type Array struct {
 	sector  int64
 	counts  Counts
 
-	stripes  map[int64]*holders // of stripes in use
-	waiting  []*operation       // for a stripe, in the order in which they came
-	intents  []*operation       // writes under way; a crash does not erase them
+	stripes  map[int64]*holders        // of stripes in use
+	intents  *btree.BTreeG[*operation] // writes under way, oldest first; a crash does not erase them
+	intended uint64                    // writes that have begun
 	journal  *journal
 	crashes  uint64
 	down     bool  // crashed, and not recovered
@@ -132,6 +132,7 @@ func New(e *sim.Engine, disks []*disk.Disk, o Options) *Array {
 	a := &Array{
 		engine: e, source: e.Source("rebuild", sim.HashString(disks[0].Name())), layout: l, options: o, code: l.Code(), spares: append([]*disk.Disk(nil), o.Spares...),
 		sector: disks[0].Options().Sector, stripes: map[int64]*holders{}, written: btree.NewOrderedG[int64](16),
+		intents: btree.NewG(16, func(a, b *operation) bool { return a.intent < b.intent }),
 	}
 	for _, d := range disks {
 		a.members = append(a.members, &member{disk: d, sums: newSums(a.sector), frontier: l.Rows})

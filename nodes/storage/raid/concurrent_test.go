@@ -92,7 +92,7 @@ func TestACrowdOfRequestsWhileDisksFail(t *testing.T) {
 		}
 		r.run()
 		r.check()
-		if len(r.array.stripes)+len(r.array.waiting)+len(r.array.intents) > 0 {
+		if len(r.array.stripes)+r.array.intents.Len() > 0 {
 			rt.Fatal("an operation never gave its stripe back")
 		}
 		for i := range r.array.layout.Tolerates() {

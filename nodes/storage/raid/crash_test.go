@@ -72,7 +72,7 @@ func (r *rig) crashDuringWrites(writes int, after time.Duration) (perhaps [][]st
 	}
 	r.array.Crash()
 	if r.forgetful {
-		r.array.intents = nil
+		r.array.intents.Clear(false)
 	}
 	if r.stream.Below(3) == 0 { // the power fails again, perhaps before all is recovered
 		r.array.Recover(func() {})

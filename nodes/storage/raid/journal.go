@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"hash/crc32"
 
+	"github.com/google/btree"
+
 	"nines/nodes/disk"
 	"nines/nodes/storage/erasure"
 )
@@ -19,10 +21,11 @@ type journal struct {
 	disk    *disk.Disk
 	size    int64
 	head    int64
-	last    uint64       // number of the last record
-	waiting []*appending // for room
-	written []*appending // that wait for the next sync
-	syncing []*appending // that the sync under way is for
+	last    uint64                // number of the last record
+	needed  *btree.BTreeG[record] // of writes under way, by place; they do not overlap
+	waiting []*appending          // for room
+	written []*appending          // that wait for the next sync
+	syncing []*appending          // that the sync under way is for
 }
 
 // appending is a write on its way into the journal.
@@ -42,7 +45,8 @@ type record struct {
 const journalBytes = 64 << 20
 
 func newJournal(a *Array, d *disk.Disk) *journal {
-	return &journal{array: a, disk: d, size: min(journalBytes, d.Options().Capacity)}
+	needed := btree.NewG(16, func(a, b record) bool { return a.at < b.at })
+	return &journal{array: a, disk: d, size: min(journalBytes, d.Options().Capacity), needed: needed}
 }
 
 // append makes pieces durable and calls done. Writes that come during a sync
@@ -65,6 +69,7 @@ func (j *journal) admit() {
 		}
 		j.waiting = j.waiting[1:]
 		w.op.journal.at, w.op.journal.length = at, int64(len(w.record))
+		j.needed.ReplaceOrInsert(w.op.journal)
 		sector := j.disk.Options().Sector
 		j.head = (at + int64(len(w.record)) + sector - 1) / sector * sector
 		j.array.engine.SetCause(w.op.cause)
@@ -86,13 +91,20 @@ func (j *journal) room(length int64) (at int64, ok bool) {
 	if at+length > j.size {
 		at = 0
 	}
-	for _, op := range j.array.intents {
-		r := op.journal
-		if r.length > 0 && r.at < at+length && at < r.at+r.length {
-			return 0, false
-		}
+	// Of the records that begin before its end, only the last can reach into it.
+	ok = true
+	j.needed.DescendLessOrEqual(record{at: at + length - 1}, func(last record) bool {
+		ok = last.at+last.length <= at
+		return false
+	})
+	return at, ok
+}
+
+// free lets the record of a write that has ended be written over.
+func (j *journal) free(r record) {
+	if r.length > 0 {
+		j.needed.Delete(r)
 	}
-	return at, true
 }
 
 func (j *journal) sync() {

@@ -29,7 +29,7 @@ func (a *Array) halt(end func(*disk.Disk)) {
 	if a.journal != nil {
 		a.journal.crash()
 	}
-	a.stripes, a.waiting, a.rebuilds = map[int64]*holders{}, nil, nil
+	a.stripes, a.rebuilds = map[int64]*holders{}, nil
 }
 
 // Discard ends the array for good: requests are forgotten as in a crash, and
@@ -41,8 +41,9 @@ func (a *Array) Discard() {
 	}
 	if a.journal != nil {
 		a.journal.disk.Wipe()
+		a.journal.needed.Clear(false)
 	}
-	a.intents = nil
+	a.intents.Clear(false)
 }
 
 // Recover makes the array usable after a crash and calls done. Writes that the
@@ -56,13 +57,13 @@ func (a *Array) Recover(done func()) {
 	if !a.down {
 		panic("raid: Recover of an array that has not crashed")
 	}
-	if len(a.intents) == 0 {
+	op, found := a.intents.Min()
+	if !found {
 		a.down = false
 		a.rebuild()
 		done()
 		return
 	}
-	op := a.intents[0]
 	next := func() { a.Recover(done) }
 	resync := func() {
 		op.resync(func() {

@@ -1,8 +1,12 @@
 package raid
 
 import (
+	"maps"
+	"slices"
+
 	"nines/nodes/storage/erasure"
 	"nines/sim"
+	"nines/sim/deque"
 )
 
 // operation is one thing that is done to a band: a read, a write, a step of a
@@ -20,14 +24,16 @@ type operation struct {
 	flying    int         // requests of disks under way
 	asked     *int64      // requests of disks made so far, for all of the request that this is a part of
 	trace     *trace      // of the same; nil unless somebody watches
+	intent    uint64      // its number among the writes, in the order in which they began
 	journal   record      // where it is in the journal
 }
 
 // holders are the operations that hold a stripe: one that changes it, or any
-// number that read.
+// number that read. The first of those that wait cannot hold it yet.
 type holders struct {
 	reading int
 	writing bool
+	waiting deque.Deque[*operation] // in the order in which they came
 }
 
 // begin runs an operation when its stripe is free for it.
@@ -38,39 +44,28 @@ func (a *Array) begin(op *operation) {
 		op.asked = new(int64) // nobody counts
 	}
 	op.buffers = make([][]byte, a.layout.Pieces())
-	a.waiting = append(a.waiting, op)
-	a.admit()
-}
-
-// admit runs what waits and may. Nothing overtakes what came before it on the
-// same stripe, so that nobody waits for ever.
-func (a *Array) admit() {
-	var ready, blocked []*operation
-	behind := map[int64]bool{}
-	for _, op := range a.waiting {
-		if behind[op.stripe] || !a.hold(op) {
-			behind[op.stripe] = true
-			blocked = append(blocked, op)
-			continue
-		}
-		ready = append(ready, op)
-	}
-	a.waiting = blocked
-	cause := a.engine.Cause()
-	for _, op := range ready {
-		a.engine.SetCause(op.cause)
-		op.run(op)
-	}
-	a.engine.SetCause(cause)
-}
-
-// hold takes the stripe of an operation, if it is free.
-func (a *Array) hold(op *operation) bool {
 	h := a.stripes[op.stripe]
 	if h == nil {
 		h = &holders{}
 		a.stripes[op.stripe] = h
 	}
+	if h.waiting.Len() > 0 || !h.hold(op) {
+		h.waiting.Push(op)
+		return
+	}
+	a.resume(op)
+}
+
+// resume runs an operation that holds its stripe, in its own cause.
+func (a *Array) resume(op *operation) {
+	cause := a.engine.Cause()
+	a.engine.SetCause(op.cause)
+	op.run(op)
+	a.engine.SetCause(cause)
+}
+
+// hold takes the stripe for an operation, if it is free.
+func (h *holders) hold(op *operation) bool {
 	if h.writing || op.exclusive && h.reading > 0 {
 		return false
 	}
@@ -82,7 +77,8 @@ func (a *Array) hold(op *operation) bool {
 	return true
 }
 
-// end gives the stripe back.
+// end gives the stripe back, and runs what has waited for it. Nothing overtakes
+// what came before it on the same stripe, so that nobody waits for ever.
 func (op *operation) end() {
 	a := op.array
 	h := a.stripes[op.stripe]
@@ -91,17 +87,26 @@ func (op *operation) end() {
 	} else {
 		h.reading--
 	}
-	if *h == (holders{}) {
+	// All take the stripe before the first runs, because that one may end at once.
+	var ready []*operation
+	for h.waiting.Len() > 0 && h.hold(*h.waiting.First()) {
+		ready = append(ready, h.waiting.Pop())
+	}
+	if !h.writing && h.reading == 0 {
 		delete(a.stripes, op.stripe)
 	}
-	a.admit()
+	for _, next := range ready {
+		a.resume(next)
+	}
 }
 
 // KeptCauses takes the engine's question whose operations wait; it is not for
 // others.
 func (a *Array) KeptCauses(keep func(sim.Cause)) {
-	for _, op := range a.waiting {
-		keep(op.cause)
+	for _, stripe := range slices.Sorted(maps.Keys(a.stripes)) {
+		for op := range a.stripes[stripe].waiting.All() {
+			keep((*op).cause)
+		}
 	}
 	if a.journal != nil {
 		for _, list := range [][]*appending{a.journal.waiting, a.journal.written, a.journal.syncing} {

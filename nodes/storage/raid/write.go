@@ -1,10 +1,6 @@
 package raid
 
-import (
-	"slices"
-
-	"nines/nodes/storage/erasure"
-)
+import "nines/nodes/storage/erasure"
 
 // write is the whole of a write: find out what the checks become, and put data
 // and checks on the disks.
@@ -147,7 +143,9 @@ func difference(a, b []byte) []byte {
 func (op *operation) store(pieces erasure.Set, then func(error)) {
 	a := op.array
 	op.expect(pieces)
-	a.intents = append(a.intents, op)
+	a.intended++
+	op.intent = a.intended
+	a.intents.ReplaceOrInsert(op)
 	inPlace := func() {
 		op.put(pieces.Without(a.absent(op.stripe)), func() {
 			op.finish((*sums).settle)
@@ -198,8 +196,9 @@ func (op *operation) finish(end func(s *sums, offset, length int64)) {
 // over takes an operation from the list of writes under way.
 func (op *operation) over() {
 	a := op.array
-	a.intents = slices.DeleteFunc(a.intents, func(other *operation) bool { return other == op })
+	a.intents.Delete(op)
 	if a.journal != nil { // there may be room now
+		a.journal.free(op.journal)
 		cause := a.engine.Cause()
 		a.journal.admit()
 		a.engine.SetCause(cause)
