@@ -114,7 +114,9 @@ func (d *Disk) load(r *request) error {
 	if r.used {
 		length = max(0, min(length, s.medium.end()-r.offset))
 	}
-	if int64(cap(s.scratch)) < length || cap(s.scratch) > 64<<10 {
+	room := int64(cap(s.scratch))
+	oversized := room > max(64<<10, 2*length) // one large read must not hold its memory for good
+	if room < length || oversized {
 		s.scratch = make([]byte, length)
 	}
 	s.scratch = s.scratch[:length]

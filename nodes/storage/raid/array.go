@@ -79,6 +79,7 @@ type Array struct {
 	retired []*disk.Disk // replaced, but with requests that a crash must end
 	sector  int64
 	counts  Counts
+	buffers buffers
 
 	stripes  map[int64]*holders        // of stripes in use
 	intents  *btree.BTreeG[*operation] // writes under way, oldest first; a crash does not erase them
@@ -182,13 +183,15 @@ func (a *Array) Disk(place int64) *disk.Disk { return a.members[place].disk }
 // wraps ErrLost. The data is valid only during the call. Both numbers must be
 // multiples of Layout.Block and within the capacity, or Read panics.
 func (a *Array) Read(offset, length int64, done func(data []byte, err error)) {
-	data := make([]byte, length)
+	data := a.buffers.take(length) // a read that succeeds fills all of it
 	a.request(offset, data, false, func(err error) {
 		a.counts.Reads++
 		if err != nil {
-			data = nil
+			done(nil, err)
+		} else {
+			done(data, nil)
 		}
-		done(data, err)
+		a.buffers.give(data)
 	})
 }
 

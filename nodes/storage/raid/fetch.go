@@ -64,7 +64,7 @@ func (op *operation) readPiece(p int, then func()) {
 	d.Read(offset, op.length(), func(data []byte, err error) {
 		switch {
 		case err == nil && m.sums.good(offset, data, !op.array.options.NoChecksums):
-			copy(op.buffer(p), data)
+			op.fill(p, data)
 			op.good.Add(p)
 		case err == nil:
 			op.array.counts.Mismatches++
@@ -173,7 +173,7 @@ func (op *operation) read(offset int64, into []byte, done func(error)) {
 	}
 	op.fetch(wanted, func(err error) {
 		if err == nil {
-			op.buffers[0] = op.buffers[source] // of copies any will do
+			op.buffers[0], op.buffers[source] = op.buffers[source], op.buffers[0] // of copies any will do
 			op.array.layout.runs(op.band, func(piece, at, start, n int64) {
 				copy(into[start-offset:][:n], op.buffers[piece][at:])
 			})

@@ -44,6 +44,7 @@ func (a *Array) Discard() {
 		a.journal.needed.Clear(false)
 	}
 	a.intents.Clear(false)
+	a.buffers = buffers{}
 }
 
 // Recover makes the array usable after a crash and calls done. Writes that the

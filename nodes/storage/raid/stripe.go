@@ -77,10 +77,14 @@ func (h *holders) hold(op *operation) bool {
 	return true
 }
 
-// end gives the stripe back, and runs what has waited for it. Nothing overtakes
-// what came before it on the same stripe, so that nobody waits for ever.
+// end gives the buffers and the stripe back, and runs what has waited for it. Nothing
+// overtakes what came before it on the same stripe, so that nobody waits for ever.
 func (op *operation) end() {
 	a := op.array
+	for _, buffer := range op.buffers {
+		a.buffers.give(buffer)
+	}
+	clear(op.buffers)
 	h := a.stripes[op.stripe]
 	if op.exclusive {
 		h.writing = false
@@ -126,12 +130,21 @@ func (op *operation) sector(from int64) *operation {
 // length returns the bytes of each piece.
 func (op *operation) length() int64 { return op.to - op.from }
 
-// buffer returns the bytes of a piece.
+// buffer returns the bytes of a piece: zeros, if it has none yet.
 func (op *operation) buffer(piece int) []byte {
 	if op.buffers[piece] == nil {
-		op.buffers[piece] = make([]byte, op.length())
+		op.buffers[piece] = op.array.buffers.take(op.length())
+		clear(op.buffers[piece])
 	}
 	return op.buffers[piece]
+}
+
+// fill replaces all bytes of a piece.
+func (op *operation) fill(piece int, data []byte) {
+	if op.buffers[piece] == nil {
+		op.buffers[piece] = op.array.buffers.take(op.length())
+	}
+	copy(op.buffers[piece], data)
 }
 
 // place returns the disk of a piece and where the band begins on it.
