@@ -104,7 +104,7 @@ func counter(actors uint64) (s State) {
 func TestSizes(t *testing.T) {
 	s, o := counter(20), Options{Data: GCounter}
 	for entries, s := range map[int64]State{20: s, 1: o.delta(s, update{verb: Increment})} {
-		if got, want := (changes{all: []change{{0, (&delta{State: s}).seal()}}}).Size(), 88+16*entries; got != want {
+		if got, want := (changes{all: changeList(nil).with([]change{{key: 0, delta: (&delta{State: s}).seal()}})}).Size(), 88+16*entries; got != want {
 			t.Errorf("%d entries take %d bytes, want %d", entries, got, want)
 		}
 	}

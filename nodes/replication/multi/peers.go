@@ -13,6 +13,7 @@ import (
 type change struct {
 	key   uint64
 	delta *delta
+	hash  uint64 // of the delta, once the change is in a list, which is then folded without a look at the deltas
 }
 
 // delta is a state on its way to the peers. All messages that carry it share it.
@@ -35,26 +36,30 @@ func (d *delta) seal() *delta {
 type (
 	changes struct {
 		actor uint64
-		all   []change
+		all   changeList
 	}
 	merged struct{ actor uint64 } // the changes are on the disk
 )
 
 // String sums up the message for a trace.
 func (m changes) String() string {
-	if len(m.all) == 1 {
-		return fmt.Sprintf("key %d, %d bytes", m.all[0].key, m.Size())
+	if m.all.count() == 1 {
+		return fmt.Sprintf("key %d, %d bytes", m.all[0].changes[0].key, m.Size())
 	}
-	return fmt.Sprintf("%d keys, %d bytes", len(m.all), m.Size())
+	return fmt.Sprintf("%d keys, %d bytes", m.all.count(), m.Size())
 }
 
 // Fold folds the message into the digest of a run.
 func (m changes) Fold(d *sim.Digest) {
-	d.Word(m.actor)
-	for _, c := range m.all {
-		d.Word(c.key)
-		d.Word(c.delta.hash)
+	sum := *d // a local one stays in a register
+	sum.Word(m.actor)
+	for _, r := range m.all {
+		for _, c := range r.changes {
+			sum.Word(c.key)
+			sum.Word(c.hash)
+		}
 	}
+	*d = sum
 }
 
 // peer is what a primary knows of another.
@@ -75,7 +80,7 @@ func (p *Primary) push(key uint64, s State) {
 	if p.options.FullState && p.options.Bug != BareOperations {
 		return
 	}
-	m := changes{p.actor, []change{{key, (&delta{State: s}).seal()}}}
+	m := changes{p.actor, changeList(nil).with([]change{{key: key, delta: &delta{State: s}}})}
 	for i, q := range p.peers {
 		if p.options.Bug == BareOperations {
 			p.env.Send(q.id, m)
@@ -92,9 +97,9 @@ func (p *Primary) antiEntropy() {
 	if p.options.FullState || slices.ContainsFunc(p.peers, func(q *peer) bool { return q.needsAll }) {
 		everything = p.everything()
 	}
-	owed := changesByPeer(p.options.Data, p.pending, len(p.peers))
+	owed := changesByPeer(p.options.Data, p.pending, p.arrears, len(p.peers))
 	clear(p.pending)
-	p.pending = p.pending[:0]
+	p.pending, p.arrears = p.pending[:0], nil
 	for i, q := range p.peers {
 		switch {
 		case p.options.FullState:
@@ -108,17 +113,16 @@ func (p *Primary) antiEntropy() {
 	}
 }
 
-// everything returns the message with all that is stored.
+// everything returns the message with all that is stored. A peer that stays dead needs it in
+// every round, so only the keys that have changed since the last one are looked at.
 func (p *Primary) everything() changes {
-	slices.SortFunc(p.shown, func(a, b *entry) int { return cmp.Compare(a.key, b.key) })
-	m := changes{p.actor, make([]change, len(p.shown))}
-	for i, e := range p.shown {
-		if e.sent == nil {
-			e.sent = (&delta{State: e.stored}).seal()
-		}
-		m.all[i] = change{e.key, e.sent}
+	slices.SortFunc(p.unsent, func(a, b *entry) int { return cmp.Compare(a.key, b.key) })
+	updates := make([]change, len(p.unsent))
+	for i, e := range p.unsent {
+		updates[i], e.unsent = change{key: e.key, delta: &delta{State: e.stored}}, false
 	}
-	return m
+	p.whole, p.unsent = p.whole.with(updates), p.unsent[:0]
+	return changes{p.actor, p.whole}
 }
 
 // call sends changes to the ith peer, and owes them again if they are not acknowledged.
@@ -131,11 +135,21 @@ func (p *Primary) call(i int, m changes, full bool) {
 		case full:
 			q.needsAll = true
 		default:
-			for _, c := range m.all {
-				p.pending = append(p.pending, pendingChange{c, i, true})
-			}
+			p.oweAgain(i, m.all)
 		}
 	})
+}
+
+// oweAgain notes changes that the ith peer has not acknowledged.
+func (p *Primary) oweAgain(i int, all changeList) {
+	p.serial++
+	if all.count() > 1 && !slices.ContainsFunc(p.arrears, func(a arrears) bool { return a.peer == i }) {
+		p.arrears = append(p.arrears, arrears{all, i, p.serial})
+		return
+	}
+	for c := range all.each() {
+		p.pending = append(p.pending, pendingChange{c, i, true, p.serial})
+	}
 }
 
 // absorb merges what a peer has sent. It passes on what is new, because the sender may
@@ -149,7 +163,7 @@ func (p *Primary) absorb(from nodes.ID, m changes) {
 			sender.Reply(p.env, merged{p.actor})
 		}
 	}
-	for _, c := range m.all {
+	for c := range m.all.each() {
 		e, d := p.entry(c.key), c.delta
 		if p.options.Bug != NoBug {
 			d = &delta{State: p.options.Bug.receive(e.latest, d.State)}
@@ -159,7 +173,7 @@ func (p *Primary) absorb(from nodes.ID, m changes) {
 		}
 		pending++
 		p.keep(e, record{key: e.key, delta: d.State}, func() {
-			p.passOn(change{e.key, d}, source, m.actor)
+			p.passOn(change{key: e.key, delta: d}, source, m.actor)
 			done()
 		})
 	}
@@ -172,7 +186,8 @@ func (p *Primary) passOn(c change, source int, actor uint64) {
 		source = nobody
 	}
 	if !p.options.FullState && p.options.Bug != BareOperations {
-		p.pending = append(p.pending, pendingChange{c, source, false})
+		p.serial++
+		p.pending = append(p.pending, pendingChange{c, source, false, p.serial})
 	}
 }
 

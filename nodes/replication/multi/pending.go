@@ -9,8 +9,17 @@ import (
 // peers are to get it.
 type pendingChange struct {
 	change
-	peer int  // an index of the peers, or nobody
-	only bool // it is only for that peer; otherwise for all but that one
+	peer   int    // an index of the peers, or nobody
+	only   bool   // it is only for that peer; otherwise for all but that one
+	serial uint64 // changes of one key are merged in the order of their serials
+}
+
+// arrears are the changes of a message that a peer has not acknowledged. Those of a dead peer
+// come back in every round and keep growing, so they stay one list.
+type arrears struct {
+	changes changeList
+	peer    int
+	serial  uint64
 }
 
 const nobody = -1
@@ -31,19 +40,39 @@ type fanOut struct {
 	stack []pendingChange
 }
 
-// changesByPeer returns what each peer is to get, merged by key. It reorders the changes.
-func changesByPeer(data Data, changes []pendingChange, peers int) [][]change {
+// changesByPeer returns what each peer is to get, merged by key. It reorders the changes. A peer
+// has at most one list of arrears.
+func changesByPeer(data Data, changes []pendingChange, owed []arrears, peers int) []changeList {
 	s := fanOut{data: data, lists: make([][]change, peers)}
-	slices.SortStableFunc(changes, func(a, b pendingChange) int { return cmp.Compare(a.key, b.key) })
+	slices.SortFunc(changes, byKeyAndSerial)
+	var ofKey []pendingChange
 	for len(changes) > 0 {
-		n := 1
-		for n < len(changes) && changes[n].key == changes[0].key {
+		key, n := changes[0].key, 1
+		for n < len(changes) && changes[n].key == key {
 			n++
 		}
-		s.share(changes[:n], 0, peers)
-		changes = changes[n:]
+		ofKey, changes = append(ofKey[:0], changes[:n]...), changes[n:]
+		for _, a := range owed {
+			if c, found := a.changes.find(key); found {
+				ofKey = append(ofKey, pendingChange{c, a.peer, true, a.serial})
+			}
+		}
+		slices.SortFunc(ofKey, byKeyAndSerial)
+		s.share(ofKey, 0, peers)
 	}
-	return s.lists
+	// Arrears of the other keys go again as they are.
+	lists := make([]changeList, peers)
+	for _, a := range owed {
+		lists[a.peer] = a.changes
+	}
+	for i := range lists {
+		lists[i] = lists[i].with(s.lists[i])
+	}
+	return lists
+}
+
+func byKeyAndSerial(a, b pendingChange) int {
+	return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.serial, b.serial))
 }
 
 // share gives the changes of one key to the peers from low up to high. Peers get nearly
@@ -63,7 +92,6 @@ func (s *fanOut) share(changes []pendingChange, low, high int) {
 	}
 	switch left := s.stack[bottom:]; {
 	case len(left) == 1 && common:
-		left[0].delta.seal()
 		for i := low; i < high; i++ {
 			s.lists[i] = append(s.lists[i], left[0].change)
 		}

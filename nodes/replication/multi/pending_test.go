@@ -18,20 +18,40 @@ func TestEachPeerGetsItsDebtsMergedInOrder(t *testing.T) {
 			x.states = append(x.states, State{Versions: []Version{{Dot: Dot{9, 1}, Value: value}}})
 		}
 		var changes []pendingChange
-		for range rapid.IntRange(0, 30).Draw(t, "debts") {
-			c, peer := change{rapid.Uint64Range(0, 2).Draw(t, "key"), &delta{State: x.state(t)}}, rapid.IntRange(nobody, peers-1).Draw(t, "peer")
-			changes = append(changes, pendingChange{c, peer, peer != nobody && rapid.Bool().Draw(t, "only")})
+		p := &Primary{options: Options{Data: d}}
+		for range peers {
+			p.peers = append(p.peers, new(peer))
 		}
-		for peer, got := range changesByPeer(d, slices.Clone(changes), peers) {
+		for range rapid.IntRange(0, 30).Draw(t, "debts") {
+			peer := rapid.IntRange(0, peers-1).Draw(t, "peer")
+			var message []change
+			for _, key := range slices.Sorted(slices.Values(rapid.SliceOfNDistinct(rapid.Uint64Range(0, 9), 1, 6, rapid.ID).Draw(t, "keys"))) {
+				message = append(message, change{key: key, delta: &delta{State: x.state(t)}})
+			}
+			if rapid.Bool().Draw(t, "unacknowledged") {
+				p.oweAgain(peer, changeList(nil).with(message))
+				for _, c := range message {
+					changes = append(changes, pendingChange{change: c, peer: peer, only: true})
+				}
+				continue
+			}
+			actor := rapid.Uint64Range(0, 1).Draw(t, "actor") // 1: the peer has restarted
+			p.passOn(message[0], peer, actor)
+			if actor == 1 {
+				peer = nobody
+			}
+			changes = append(changes, pendingChange{change: message[0], peer: peer})
+		}
+		for peer, got := range changesByPeer(d, p.pending, p.arrears, peers) {
 			want := make(map[uint64]State)
 			for _, pending := range changes {
 				if pending.only == (pending.peer == peer) {
 					want[pending.key] = d.Merge(want[pending.key], pending.delta.State)
 				}
 			}
-			if !slices.EqualFunc(got, slices.Sorted(maps.Keys(want)), func(c change, key uint64) bool {
+			if !slices.EqualFunc(slices.Collect(got.each()), slices.Sorted(maps.Keys(want)), func(c change, key uint64) bool {
 				s := want[key]
-				return c.key == key && c.delta.equal(s) && slices.Equal(c.delta.Updates, s.Updates) && c.delta.hash == s.Hash() && c.delta.size == s.numbers()
+				return c.key == key && c.delta.equal(s) && slices.Equal(c.delta.Updates, s.Updates) && c.hash == s.Hash() && c.delta.size == s.numbers()
 			}) {
 				t.Fatalf("peer %d gets %+v, want %+v", peer, got, want)
 			}

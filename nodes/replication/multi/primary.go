@@ -24,7 +24,11 @@ type Primary struct {
 
 	entries map[uint64]*entry // by key
 	shown   []*entry          // those of which something is stored
+	whole   changeList        // what was stored when a peer last needed all
+	unsent  []*entry          // those that have changed since
 	pending []pendingChange
+	arrears []arrears
+	serial  uint64 // of the last that was added to either
 	share   int64
 
 	pieces []byte // of the record that is being recovered
@@ -35,12 +39,12 @@ type Primary struct {
 type entry struct {
 	heard    *delta // the last one that was found to be in stored
 	stored   State
-	latest   State  // with what is still on its way to the disk
-	sent     *delta // stored as a delta, if that has been needed
+	latest   State // with what is still on its way to the disk
 	key      uint64
 	accepted int64 // updates by this actor
 	sold     int64 // items of the share
 	shown    bool
+	unsent   bool
 }
 
 func (p *Primary) entry(key uint64) *entry {
@@ -187,7 +191,10 @@ func (p *Primary) store(e *entry, s State) {
 	if !e.shown {
 		p.shown = append(p.shown, e)
 	}
-	e.stored, e.sent, e.shown = s, nil, true
+	if !e.unsent {
+		p.unsent = append(p.unsent, e)
+	}
+	e.stored, e.shown, e.unsent = s, true, true
 }
 
 // A record may be too long for the log, so it is written in pieces. Each starts with these flags.

@@ -11,8 +11,8 @@ func (r response) Size() int64 { return nodes.WireSize(8 + r.context.numbers() +
 
 func (m changes) Size() int64 {
 	numbers := int64(2)
-	for _, c := range m.all {
-		numbers += 1 + c.delta.size
+	for _, r := range m.all {
+		numbers += r.numbers
 	}
 	return nodes.WireSize(numbers)
 }
