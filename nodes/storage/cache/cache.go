@@ -21,7 +21,7 @@ type Cache struct {
 	calls   []*call // all that were ever made
 	free    *call
 
-	unconfirmed map[nodes.ID]map[uint64]sim.Time // purges by peer and key, and when each was first sent
+	unconfirmed map[nodes.ID]*unconfirmed // by peer
 }
 
 // New returns a cache with nothing in it. It panics on options that Validate
@@ -39,7 +39,7 @@ func New(o Options) *Cache {
 func (c *Cache) Start(env *nodes.Env) {
 	c.env, c.store = env, c.options.Dial(env)
 	if c.options.Purge != nil {
-		c.unconfirmed = make(map[nodes.ID]map[uint64]sim.Time)
+		c.unconfirmed = make(map[nodes.ID]*unconfirmed)
 		env.Every("purge", purgeInterval, c.repeatPurges)
 	}
 }

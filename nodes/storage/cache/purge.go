@@ -2,8 +2,6 @@ package cache
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"nines/nodes"
@@ -40,12 +38,9 @@ func (c *Cache) purgePeers(key uint64) {
 		return
 	}
 	for peer := range c.env.Peers() {
-		if c.unconfirmed[peer] == nil {
-			c.unconfirmed[peer] = make(map[uint64]sim.Time)
-		}
 		draws := c.env.Draw("purge delay")
 		c.env.After(dist.Duration(c.options.Purge, &draws), func() {
-			c.unconfirmed[peer][key] = c.env.Monotonic()
+			c.unconfirmedBy(peer).add(key, c.env.Monotonic())
 			c.env.Send(peer, purge{[]uint64{key}, c.env.Monotonic()})
 		})
 	}
@@ -56,9 +51,8 @@ func (c *Cache) purgePeers(key uint64) {
 func (c *Cache) repeatPurges() {
 	now := c.env.Monotonic()
 	for peer := range c.env.Peers() {
-		sent := c.unconfirmed[peer]
-		recent := func(key uint64) bool { return now.Sub(sent[key]) < purgeInterval }
-		if keys := slices.DeleteFunc(slices.Sorted(maps.Keys(sent)), recent); len(keys) > 0 {
+		keys := c.unconfirmedBy(peer).repeat(now)
+		if len(keys) > 0 {
 			c.env.Send(peer, purge{keys, now})
 		}
 	}
@@ -75,9 +69,15 @@ func (c *Cache) obey(peer nodes.ID, p purge) {
 
 // confirm stops repeating a purge, except for keys that were written again since.
 func (c *Cache) confirm(peer nodes.ID, p purged) {
+	u := c.unconfirmedBy(peer)
 	for _, key := range p.keys {
-		if c.unconfirmed[peer][key] <= p.sent {
-			delete(c.unconfirmed[peer], key)
-		}
+		u.confirm(key, p.sent)
 	}
+}
+
+func (c *Cache) unconfirmedBy(peer nodes.ID) *unconfirmed {
+	if c.unconfirmed[peer] == nil {
+		c.unconfirmed[peer] = new(unconfirmed)
+	}
+	return c.unconfirmed[peer]
 }
