@@ -46,8 +46,9 @@ type History struct {
 type observer struct {
 	History
 	cluster       *Cluster
-	promised      map[uint64]bool // by key
-	running       []bool          // by device
+	promised      map[uint64]bool  // by key
+	listed        map[uint64]int64 // by ticket: how many listed pieces have it; only with real bytes
+	running       []bool           // by device
 	brokerRuns    bool
 	readableFiles int64 // files that would be readable if the broker ran
 	bad           int64 // pieces that count and are not good
@@ -62,13 +63,13 @@ type fileTruth struct {
 }
 
 type pieceTruth struct {
-	sound, cheat                         bool // the device has the right bytes; it is a cheat
-	good, reachable, paid, bad, unearned bool // as they are counted
+	sound, cheat                                 bool // the device has the right bytes; it is a cheat
+	listed, good, reachable, paid, bad, unearned bool // as they are counted
 }
 
 func (l *observer) open(c *Cluster) {
 	l.cluster, l.running, l.brokerRuns = c, make([]bool, len(c.devices)), true
-	l.promised = make(map[uint64]bool)
+	l.promised, l.listed = make(map[uint64]bool), make(map[uint64]int64)
 	for i := range l.running {
 		l.running[i] = true
 	}
@@ -155,6 +156,12 @@ func (l *observer) inspect(p *piece) {
 func (l *observer) note(p *piece) {
 	t, f := &p.truth, p.file
 	listed := f.pieces[p.index] == p
+	if l.cluster.options.Real {
+		l.listed[p.ticket] += setFlag(&t.listed, listed)
+		if l.listed[p.ticket] == 0 {
+			delete(l.listed, p.ticket)
+		}
+	}
 	good, paid := setFlag(&t.good, listed && t.sound), setFlag(&t.paid, listed && !p.holder.writtenOff)
 	f.truth.good, f.truth.paid = f.truth.good+good, f.truth.paid+paid
 	f.truth.reachable += setFlag(&t.reachable, t.good && l.canServe(p.holder.device))

@@ -24,6 +24,10 @@ type store struct {
 	fragile bool    // the disk has had a fault, so a write or a crash may do damage
 	halted  bool    // the disk is dead or stuck; only the observer knows
 
+	// What tells whether the observer's last survey still holds.
+	stale       bool   // the directory has since gained or lost a piece that the broker lists
+	misdirected uint64 // writes of the disk until then
+
 	cheatKey   sim.Key
 	cheats     bool
 	audited    bool
@@ -93,6 +97,12 @@ func (s *store) remove(ticket uint64) {
 		s.vacant = append(s.vacant, int64(offset))
 	}
 	delete(s.held, ticket)
+	s.changed(ticket)
+}
+
+// changed notes that the directory has gained or lost a piece.
+func (s *store) changed(ticket uint64) {
+	s.stale = s.stale || s.cluster.observer.listed[ticket] > 0
 }
 
 // padded fills a sector, because only a write of a whole one replaces one that is unreadable.
@@ -133,10 +143,14 @@ func (s *store) write(ticket uint64, c content, done func(ok bool)) {
 			ok := written == nil && synced == nil
 			if ok {
 				s.held[ticket] = uint64(offset)
+				s.changed(ticket)
 			} else {
 				s.vacant = append(s.vacant, offset)
 			}
-			s.disturbed()
+			// A survey reads every piece, so none is made after a write that can have changed none.
+			if s.stale || s.misdirected != s.disk.Counts().MisdirectedWrites {
+				s.disturbed()
+			}
 			done(ok)
 		})
 	})
@@ -145,6 +159,7 @@ func (s *store) write(ticket uint64, c content, done func(ok bool)) {
 // disturbed lets the observer look for pieces that a write or a crash has damaged.
 func (s *store) disturbed() {
 	if s.fragile && s.cluster.options.Real {
+		s.stale, s.misdirected = false, s.disk.Counts().MisdirectedWrites
 		s.cluster.observer.survey(s.who)
 	}
 }
