@@ -39,7 +39,7 @@ type Node struct {
 
 	disks, drives []*disk.Disk    // of Spec.Disks; the same, and disk
 	pipes         []*network.Pipe // of the disks; nil until a stream uses one
-	flows         []*Flow
+	flows         *flowList
 	machine       *machine   // nil unless it shares one
 	cache         *PageCache // nil unless its protocol writes through one
 }

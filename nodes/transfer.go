@@ -42,12 +42,38 @@ type Breach struct {
 type Flow struct {
 	env   *Env // that began it
 	route []Stop
+	lists []*flowList // of the nodes on the route
 	bytes int64
 	flow  *network.Flow
 	done  func(*Breach)
 	gone  int // the place of a machine that has crashed, from 1
 	news  Alarm
 	over  bool
+}
+
+// flowList is the streams that one process takes part in, oldest first. An overloaded node has
+// many, so those that are over are removed only now and then.
+type flowList struct {
+	all  []*Flow
+	open int64
+}
+
+// carry adds a stream to those of the node.
+func (n *Node) carry(f *Flow) {
+	if n.flows == nil {
+		n.flows = new(flowList)
+	}
+	n.flows.all = append(n.flows.all, f)
+	n.flows.open++
+	f.lists = append(f.lists, n.flows)
+}
+
+// leave notes that one of the streams is over.
+func (l *flowList) leave() {
+	l.open--
+	if int64(len(l.all)) > 2*l.open {
+		l.all = slices.DeleteFunc(l.all, func(f *Flow) bool { return f.over })
+	}
 }
 
 // Transfer sends so many bytes to another node, and tells done whether all have arrived.
@@ -72,7 +98,9 @@ func (env *Env) Stream(s Stream, done func(*Breach)) *Flow {
 		if stop.Disk < 0 || stop.Disk > int64(len(n.disks)) {
 			panic(fmt.Sprintf("nodes: %s begins a stream over %s, which has no disk %d", env.Name(), n.name, stop.Disk))
 		}
-		if t.Route, n.flows = append(t.Route, stop.Node), append(n.flows, f); stop.Disk > 0 {
+		t.Route = append(t.Route, stop.Node)
+		n.carry(f)
+		if stop.Disk > 0 {
 			t.Through = append(t.Through, n.pipe(stop.Disk-1))
 		}
 	}
@@ -82,7 +110,12 @@ func (env *Env) Stream(s Stream, done func(*Breach)) *Flow {
 }
 
 // Streams returns in how many streams the node takes part.
-func (env *Env) Streams() int64 { return int64(len(env.node.flows)) }
+func (env *Env) Streams() int64 {
+	if env.node.flows == nil {
+		return 0
+	}
+	return env.node.flows.open
+}
 
 // Moved returns how many bytes have arrived so far.
 func (f *Flow) Moved() int64 {
@@ -102,11 +135,8 @@ func (f *Flow) Stop() {
 	}
 	f.over = true
 	f.flow.Stop()
-	for _, stop := range f.route {
-		n := f.env.node.cluster.nodes[stop.Node]
-		if i := slices.Index(n.flows, f); i >= 0 {
-			n.flows = slices.Delete(n.flows, i, i+1)
-		}
+	for _, l := range f.lists {
+		l.leave()
 	}
 }
 
@@ -167,7 +197,10 @@ func (f *Flow) review() {
 
 // reviewFlows is called when the node, or one of its disks, stops or goes on.
 func (n *Node) reviewFlows() {
-	for _, f := range slices.Clone(n.flows) {
+	if n.flows == nil {
+		return
+	}
+	for _, f := range slices.Clone(n.flows.all) {
 		if !f.over {
 			f.review()
 		}
