@@ -53,7 +53,7 @@ func (b *built) Accepted(id protocol.Dot, op ask.Operation, v protocol.Version, 
 	if b.audited {
 		b.versions.TakeStock()
 		u := &update{id: id, op: op.ID, verb: op.Verb, version: v, saw: saw}
-		b.audit.key(op.Key).updates[id], b.audit.attempts[op.ID] = u, u
+		b.audit.updates[ofKey[protocol.Dot]{op.Key, id}], b.audit.attempts[op.ID] = u, u
 	}
 }
 

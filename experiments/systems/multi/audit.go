@@ -2,6 +2,7 @@ package multi
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"nines/nodes/ask"
@@ -12,7 +13,9 @@ import (
 // audit compares each state of each copy with the updates that went into it.
 type audit struct {
 	data     protocol.Data
-	keys     map[uint64]*ledger
+	updates  map[ofKey[protocol.Dot]]*update
+	replicas map[ofKey[string]]*replica // by the name of the primary
+	outcomes map[ofKey[uint64]]outcome  // by the hash of the updates
 	attempts map[ask.ID]*update
 
 	// The first violations, in words.
@@ -20,11 +23,11 @@ type audit struct {
 	wrong    string // a state is not what the type of data promises
 }
 
-// ledger is what is known of one key.
-type ledger struct {
-	updates  map[protocol.Dot]*update
-	replicas map[string]*replica
-	outcomes map[uint64]outcome // by the hash of the updates
+// ofKey names something within one key. Most keys have few updates, so maps of their own would be
+// mostly empty, and take the collector more time than the run.
+type ofKey[T comparable] struct {
+	key  uint64
+	name T
 }
 
 type update struct {
@@ -57,36 +60,34 @@ type replica struct {
 }
 
 func newAudit(d protocol.Data) *audit {
-	return &audit{data: d, keys: make(map[uint64]*ledger), attempts: make(map[ask.ID]*update)}
-}
-
-func (a *audit) key(key uint64) *ledger {
-	if a.keys[key] == nil {
-		a.keys[key] = &ledger{updates: make(map[protocol.Dot]*update), replicas: make(map[string]*replica), outcomes: make(map[uint64]outcome)}
+	return &audit{
+		data: d, attempts: make(map[ask.ID]*update), updates: make(map[ofKey[protocol.Dot]]*update),
+		replicas: make(map[ofKey[string]]*replica), outcomes: make(map[ofKey[uint64]]outcome),
 	}
-	return a.keys[key]
 }
 
 func (a *audit) forget(primary string) {
-	for _, l := range a.keys {
-		delete(l.replicas, primary)
-	}
+	maps.DeleteFunc(a.replicas, func(at ofKey[string], _ *replica) bool { return at.name == primary })
 }
 
 func (a *audit) check(here sighting, key uint64, s protocol.State, hash uint64) {
-	l, updates := a.key(key), s.Updates.Hash()
-	if first, known := l.outcomes[updates]; !known {
-		l.outcomes[updates] = outcome{here, hash}
+	updates := ofKey[uint64]{key, s.Updates.Hash()}
+	if first, known := a.outcomes[updates]; !known {
+		a.outcomes[updates] = outcome{here, hash}
 	} else if a.diverged == "" && first.hash != hash {
 		a.diverged = fmt.Sprintf("%s at %v and %s at %v had the same updates of key %d, but different states", first.primary, first.at, here.primary, here.at, key)
 	}
-	r := l.replicas[here.primary]
+	at := ofKey[string]{key, here.primary}
+	r := a.replicas[at]
 	if r == nil {
-		r = &replica{counted: make(map[ask.ID]bool)}
-		l.replicas[here.primary] = r
+		r = new(replica)
+		if a.data.Counts() {
+			r.counted = make(map[ask.ID]bool)
+		}
+		a.replicas[at] = r
 	}
 	for id := range s.Updates.Without(r.Updates) {
-		r.apply(a.data, l.updates[id])
+		r.apply(a.data, a.updates[ofKey[protocol.Dot]{key, id}])
 	}
 	r.State, r.live = s, slices.DeleteFunc(r.live, func(u *update) bool { return r.seen.Has(u.id) })
 	if fault := r.judge(a.data); fault != "" && a.wrong == "" {

@@ -34,8 +34,10 @@ func (b *built) copies() copies {
 
 // anywhere tells whether some copy of a key matches.
 func (c copies) anywhere(key uint64, match func(*replica) bool) bool {
-	l := c.audit.keys[key]
-	return l != nil && slices.ContainsFunc(c.primaries, func(name string) bool { return l.replicas[name] != nil && match(l.replicas[name]) })
+	return slices.ContainsFunc(c.primaries, func(name string) bool {
+		r := c.audit.replicas[ofKey[string]{key, name}]
+		return r != nil && match(r)
+	})
 }
 
 func (c copies) has(key uint64, v protocol.Version) bool {

@@ -18,7 +18,7 @@ type run struct {
 }
 
 // runMax is how many changes are copied when one of them is replaced.
-const runMax = 64
+const runMax = 32
 
 // with returns the list in which updates replace the changes of their keys. The updates are in the
 // order of their keys, and belong to the result.
