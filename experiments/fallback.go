@@ -1,6 +1,7 @@
 package experiments
 
 import (
+	"cmp"
 	"slices"
 
 	"nines/experiments/param"
@@ -74,7 +75,8 @@ func (w *World) backup(from, to string, p ask.Policies) func(*nodes.Env, ask.Hab
 		if other != store {
 			o.Level = nil // only the first store knows what it means
 		}
-		o.Verb = s.StandIn(p.Backup, o.Verb)
+		// A lenient store is sent operations that it does not declare. Its fallback gets what they mean.
+		o.Verb = cmp.Or(s.StandIn(p.Backup, o.Verb), s.StandIn(p.Backup, s.Forwarded(to, o.Verb)))
 		return o.Verb != nil
 	}
 	var own ask.Policies

@@ -56,10 +56,14 @@ type view struct {
 	sources  []source
 	attempts bool // each is an operation by itself
 	merges   bool
+	effect   func(*ask.Verb) *ask.Verb // see Scenario.effects; may be nil
 }
 
-// add appends what an operation stands for.
+// add appends what an operation stands for. It may change op.
 func (v view) add(h history.History, op *history.Op) history.History {
+	if v.effect != nil {
+		op.Verb = v.effect(op.Verb)
+	}
 	if v.attempts {
 		return h.WithAttempts(op)
 	}
@@ -69,7 +73,7 @@ func (v view) add(h history.History, op *history.Op) history.History {
 // asked is the view of Asked.
 func (o *Observation) asked(system string) view {
 	o.needHistories()
-	v := view{attempts: true, merges: o.Scenario.deduplicates(system)}
+	v := view{attempts: true, merges: o.Scenario.deduplicates(system), effect: o.Scenario.effects(system)}
 	for i, l := range o.Loads {
 		if l.Load.Calls == system {
 			v.sources = append(v.sources, o.ofLoad(i))

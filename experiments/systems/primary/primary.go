@@ -58,6 +58,7 @@ var (
 type options struct {
 	experiments.Placement
 	protocol.Options
+	shared.Lenient
 	acks              []param.Named[int64]
 	prefer, promote   string
 	elect             string

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"slices"
+
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
@@ -14,13 +16,21 @@ func (o *options) CallsFor(s *experiments.Scenario, r judge.Request) (all []judg
 	if r.Endpoint != nil {
 		route = o.route(r.Endpoint.Name)
 	}
+	// A verb that is not the service's own comes from a caller, and is treated as in dependencies.
+	incoming := s.Verbs(r.System)
+	if slices.Contains(incoming, r.Verb) {
+		incoming = []*ask.Verb{r.Verb}
+	}
 	for i := range route {
 		c, next := &route[i].Options, r
 		if next.System = callee(&route[i]); c.meanTimes() == 0 || s.System(next.System) == nil {
 			continue
 		}
-		if verb, endpoint := asks(s, &route[i], []*ask.Verb{r.Verb}); verb != nil {
+		verb, endpoint := asks(s, &route[i], incoming)
+		if verb != nil {
 			next.Verb, next.Endpoint = verb, endpoint
+		} else {
+			next.Verb = s.Forwarded(next.System, r.Verb)
 		}
 		all = append(all, judge.Call{Request: next, Policies: c.Settings(), Optional: c.optional, Detached: c.detached})
 	}

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/schedule"
 	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/sharded"
 	"nines/sim/dist"
@@ -19,6 +20,7 @@ import (
 type options struct {
 	experiments.Placement
 	protocol.Options
+	shared.Lenient
 
 	shards, coordinators          []experiments.Site
 	replicas, coordinatorReplicas int64
