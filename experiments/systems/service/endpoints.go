@@ -261,10 +261,30 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 			return where + ".calls." + key, err
 		}
 	}
+	if key, err := o.checkReplacedCalls(s); err != nil {
+		return "calls." + key, err
+	}
 	ways := slices.DeleteFunc(o.Passes(), func(name string) bool { return !answers(s, self, name) })
 	if len(ways) > 1 {
 		return "calls." + ways[1], fmt.Errorf("calls %q and %q both lead to a store, but only one result can be returned: name the operation to call on %[2]q, as in %[2]s: {do: %s}, or, in a variant, remove %[1]q with %[1]s: ~",
 			ways[0], ways[1], s.UsualVerb(ways[1]).Name)
+	}
+	return "", nil
+}
+
+// checkReplacedCalls checks the policies of the service's calls if every endpoint has its own instead.
+// No request makes them, but each machine still builds their breakers and pools.
+func (o *options) checkReplacedCalls(s *experiments.Scenario) (string, error) {
+	inherits := func(e param.Named[endpoint]) bool { return e.Options.calls == nil }
+	if len(o.endpoints) == 0 || slices.ContainsFunc(o.endpoints, inherits) {
+		return "", nil
+	}
+	for i := range o.calls {
+		c := &o.calls[i]
+		key, err := c.Options.Policies.Check(s, callee(c), o.Machines())
+		if err != nil {
+			return c.Name + "." + key, err
+		}
 	}
 	return "", nil
 }
