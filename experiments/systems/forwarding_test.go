@@ -68,6 +68,9 @@ func TestForwardedOperationsKeepTheirMeaning(t *testing.T) {
 			"systems.other={kind: raft}", "load.users.asks={read-many: 100%}", "load.users.keys=uniform(9)",
 			"systems.edge={kind: cache, calls: api}", "systems.web.calls=[edge, other]",
 		}},
+		{"the read of an endpoint, to a queue", "publish", []string{
+			"systems.db.kind=queue", "systems.api={calls: ~, endpoints: {page: {}}}", "systems.web.calls=[api, db]",
+		}},
 		{"from a consumer", "write", []string{"systems.jobs={kind: queue, calls: web}", "load.users.calls=jobs"}},
 		{"from a saga", "write", []string{"systems.orders={kind: saga, steps: [web]}", "load.users.calls=orders"}},
 		{"as a fallback", "write", []string{"systems.web.calls={other: {fallback: api, timeout: 100ms}}", "faults.down={kill: other, at: 0s}"}},

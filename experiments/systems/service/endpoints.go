@@ -261,7 +261,8 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 			return where + ".calls." + key, err
 		}
 	}
-	if key, err := o.checkReplacedCalls(s); err != nil {
+	key, err := o.checkReplacedCalls(s)
+	if err != nil {
 		return "calls." + key, err
 	}
 	ways := slices.DeleteFunc(o.Passes(), func(name string) bool { return !answers(s, self, name) })
