@@ -76,7 +76,7 @@ func (w *World) callerAt(port ask.Port, env *nodes.Env, from, to string, p ask.P
 	}
 	return ask.NewCaller(env, ask.Options{
 		Name: to, Client: client, Backup: backup, Follower: w.followCalls(from, to, false, p),
-		Policies: p, Journal: journal, Told: w.teller(from),
+		Policies: p, Journal: journal, Told: w.teller(from), Translate: w.Scenario.translation(from, to),
 		Draw: func(purpose string) sim.Stream { return w.Engine.Draw(w.Engine.Key(purpose, sim.HashString(from))) },
 	})
 }

@@ -1,6 +1,7 @@
 package experiments
 
 import (
+	"cmp"
 	"iter"
 	"maps"
 	"slices"
@@ -62,7 +63,7 @@ type view struct {
 // add appends what an operation stands for. It may change op.
 func (v view) add(h history.History, op *history.Op) history.History {
 	if v.effect != nil {
-		op.Verb = v.effect(op.Verb)
+		op.Verb = cmp.Or(v.effect(op.Verb), op.Verb)
 	}
 	if v.attempts {
 		return h.WithAttempts(op)

@@ -71,6 +71,9 @@ func TestForwardedOperationsKeepTheirMeaning(t *testing.T) {
 		{"the read of an endpoint, to a queue", "publish", []string{
 			"systems.db.kind=queue", "systems.api={calls: ~, endpoints: {page: {}}}", "systems.web.calls=[api, db]",
 		}},
+		{"from a cache whose fallback has the operation", "write", []string{
+			"systems.other={kind: raft}", "systems.edge={kind: cache, calls: {db: {fallback: other}}}", "load.users={calls: edge, asks: {append: 100%}}",
+		}},
 		{"from a consumer", "write", []string{"systems.jobs={kind: queue, calls: web}", "load.users.calls=jobs"}},
 		{"from a saga", "write", []string{"systems.orders={kind: saga, steps: [web]}", "load.users.calls=orders"}},
 		{"as a fallback", "write", []string{"systems.web.calls={other: {fallback: api, timeout: 100ms}}", "faults.down={kill: other, at: 0s}"}},

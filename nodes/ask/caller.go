@@ -28,6 +28,10 @@ type Options struct {
 	Draw func(purpose string) sim.Stream
 
 	Follower Follower // may be nil
+
+	// Translate returns the verb to ask for in the place of one that the system may not have. It is
+	// for whoever passes on the operations of others. nil: each operation is asked for as it is.
+	Translate func(*Verb) *Verb
 }
 
 // Caller asks a system for operations, for one incarnation of a machine. Make one
@@ -152,6 +156,9 @@ type call struct {
 // Do asks for an operation, which is of use until a deadline by the machine's
 // monotonic clock; sim.Never is none.
 func (c *Caller) Do(o Operation, deadline sim.Time, asker Asker) {
+	if c.Translate != nil {
+		o.translate(c.Translate(o.Verb))
+	}
 	if o.Level == nil {
 		o.Level = c.Policies.level(o.Verb)
 	}

@@ -174,6 +174,17 @@ func (o *Operation) become(n, most int64) {
 	}
 }
 
+// translate gives the operation a verb. If that is another, it drops what only the former could use.
+func (o *Operation) translate(verb *Verb) {
+	if verb == o.Verb {
+		return
+	}
+	o.Verb, o.Arg, o.Old, o.More, o.Level, o.Body = verb, Nil, Nil, nil, nil, nil
+	if verb.Takes("NEW") {
+		o.Arg = Value(o.ID)
+	}
+}
+
 // Beside returns another operation that somebody does for the same request, with an
 // identity of its own: the one n after this one. Whoever asks for more than one thing
 // needs it, because a store that two of them reach could not tell them apart.

@@ -133,13 +133,13 @@ func (v *visit) call(dependency int) {
 	v.made[dependency]++
 	o.Origin.Optional = o.Origin.Optional || d.Optional
 	if d.Verb != nil {
-		change(&o, d.Verb)
-		o.Endpoint = d.Endpoint
+		o.Verb, o.Endpoint, o.Arg, o.More, o.Level, o.Body = d.Verb, d.Endpoint, ask.Nil, nil, nil, nil
+		if o.Verb.Takes("NEW") {
+			o.Arg = ask.Value(o.ID)
+		}
 		if d.ByClient {
 			o.Key = o.Client
 		}
-	} else if d.Instead != nil {
-		change(&o, d.Instead(o.Verb))
 	}
 	if d.Detached {
 		o.Background = max(o.Background, lookAfter)
@@ -152,18 +152,6 @@ func (v *visit) call(dependency int) {
 	}
 	v.open++
 	caller.Do(o, deadline, v)
-}
-
-// change gives an operation another verb, unless that is nil. It drops what only the former verb
-// could use.
-func change(o *ask.Operation, verb *ask.Verb) {
-	if verb == nil {
-		return
-	}
-	o.Verb, o.Arg, o.More, o.Level, o.Body = verb, ask.Nil, nil, nil, nil
-	if verb.Takes("NEW") {
-		o.Arg = ask.Value(o.ID)
-	}
 }
 
 // lookAfter is how often a detached call without a time-out looks whether it is still worked on.

@@ -102,10 +102,6 @@ type Dependency struct {
 	ByClient bool          // the key of an operation with a Verb is its client
 	Endpoint *ask.Endpoint // of an operation with a Verb
 
-	// Instead is consulted for each request if Verb is nil. It returns what to ask for in the place
-	// of an operation that the dependency does not have, or nil for one that it has. It may be nil.
-	Instead func(*ask.Verb) *ask.Verb
-
 	Times        int64   // that it is asked for one request; 0 is 1
 	AtOnce       bool    // all these times, and not one after the other
 	Skipped      float64 // share of the requests, from 0 to 1, for which it is not asked

@@ -9,7 +9,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/param"
 	"nines/experiments/policies"
-	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/service"
@@ -153,8 +152,8 @@ func (all calls) need(system string) bool {
 	return shareTaking(needing) == 1
 }
 
-// asks returns what a call asks for whenever a request has one of the verbs in incoming; nil: it
-// forwards the request. A store that lacks one of these verbs is asked for what is usual there.
+// asks returns what a call asks for; nil: for what the service was asked for. Those are the
+// verbs in incoming. A store that has none of that sort is asked for what is usual there.
 func asks(s *experiments.Scenario, c *param.Named[call], incoming []*ask.Verb) (*ask.Verb, *ask.Endpoint) {
 	system := callee(c)
 	if e := s.Endpoint(system, c.Options.verb); e != nil {
@@ -165,21 +164,6 @@ func asks(s *experiments.Scenario, c *param.Named[call], incoming []*ask.Verb) (
 		return s.UsualVerb(system), nil
 	}
 	return s.Verb(system, c.Options.verb), nil
-}
-
-// instead returns the Dependency.Instead of a call that forwards requests to a system.
-func instead(s *experiments.Scenario, system string) func(*ask.Verb) *ask.Verb {
-	declared := s.Verbs(system)
-	return func(v *ask.Verb) *ask.Verb {
-		if slices.Contains(declared, v) || shared.TakesAsItIs(s, system, v) {
-			return nil
-		}
-		forwarded := s.Forwarded(system, v)
-		if forwarded == v {
-			return nil
-		}
-		return forwarded
-	}
 }
 
 // check returns what is wrong with the calls, and where. endpoints are the names of those whose
@@ -246,7 +230,6 @@ func (f *farm) dependencies(all calls, incoming []*ask.Verb) []service.Dependenc
 			Times: max(c.times, 1), Apart: w.CallWays(system, c.Settings()), AtOnce: c.atOnce, WithPrevious: c.with != "", Detached: c.detached, Optional: c.optional,
 		}
 		d.Verb, d.Endpoint = asks(w.Scenario, &all[i], incoming)
-		d.Instead = instead(w.Scenario, system)
 		d.Skipped, d.Exclusive, d.When = 1-c.inBranches(), c.share != nil, c.branches
 		if !d.Answers {
 			d.Beside = f.beside

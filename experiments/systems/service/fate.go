@@ -16,7 +16,8 @@ func (o *options) CallsFor(s *experiments.Scenario, r judge.Request) (all []judg
 	if r.Endpoint != nil {
 		route = o.route(r.Endpoint.Name)
 	}
-	// A verb that is not the service's own comes from a caller, and is treated as in dependencies.
+	// A verb that is not the service's own comes from a caller. A call is forwarded for it only if
+	// that holds for all of the service's own, as in a run.
 	incoming := s.Verbs(r.System)
 	if slices.Contains(incoming, r.Verb) {
 		incoming = []*ask.Verb{r.Verb}

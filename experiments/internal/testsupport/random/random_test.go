@@ -132,7 +132,7 @@ func run(t *testing.T, d *draft) *experiments.Observation {
 	return observed
 }
 
-// foreignVerb returns one that a service sent to a store that does not have it, or nil. Only some
+// foreignVerb returns one that a service or a cache sent to a store that does not have it, or nil. Only some
 // stores panic then. Others would silently do something else.
 func foreignVerb(s *experiments.Scenario, asking experiments.Asking) *ask.Verb {
 	from, to := s.System(asking.From), s.System(asking.To)
