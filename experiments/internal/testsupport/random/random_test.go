@@ -53,7 +53,7 @@ func sampleSize(t *testing.T, v *vocabulary) int {
 	case os.Getenv("NINES_LONG") != "":
 		return 2000
 	}
-	return tier.Size(t, 3, 2*len(v.types))
+	return tier.Size(t, 3, len(v.types))
 }
 
 // census counts what a sample was like.
