@@ -84,14 +84,16 @@ type Leak struct {
 	System string // empty: there is none
 	Level  string
 	Rising bool // otherwise the run is only too short to rule out a slow leak
+	UsedUp bool // as many requests are stuck as any level of the system allows
 }
 
-// Leak returns one that rises, if any does.
+// Leak returns one that rises, if any does, and of these one that is not used up.
 func (d *Driver) Leak() (leak Leak) {
 	d.p.left = lasting
 	for _, t := range d.p.levelTrends() {
-		if t.mayFill && !leak.Rising {
-			leak = Leak{System: t.system, Level: t.level.Name, Rising: t.newHigh}
+		found := Leak{System: t.system, Level: t.level.Name, Rising: t.newHigh, UsedUp: t.level.Stuck >= t.level.Limit}
+		if t.mayFill && (!leak.Rising || leak.UsedUp && found.Rising) {
+			leak = found
 		}
 	}
 	return leak

@@ -201,7 +201,7 @@ func (p *pairedRun) follow() Fate {
 func (p *pairedRun) awaited(prospect judge.Prospect) judge.Pending {
 	reaction, expiry := p.pending(prospect)
 	if p.Watch == 0 {
-		p.leak = p.run.driver.Leak()
+		p.leak = p.openLeak()
 	}
 	p.podsWereMissing = p.podsWereMissing || prospect.Short // Short: some processes do not serve
 	p.noteTimers(prospect, reaction)                        // until when the load may be reduced
