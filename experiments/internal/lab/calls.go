@@ -42,13 +42,14 @@ func brief[Request, Answer any](f func(Request) (Answer, error)) Call {
 func EngineCalls(reg *experiments.Registry) Calls {
 	s := NewSession(reg)
 	return Calls{
-		"units": brief(func(struct{}) ([]Unit, error) { return Units(reg) }),
-		"open":  brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "follow": brief(s.Follow), "act": brief(s.Act), "read": brief(readFile),
+		"open": brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "follow": brief(s.Follow), "act": brief(s.Act), "read": brief(readFile),
 		"palette": brief(func(struct{}) (sketch.Palette, error) { return sketch.NewPalette(reg), nil }),
 		"design":  brief(func(source sketch.Source) (sketch.View, error) { return sketch.Look(source, reg) }),
 		"change":  brief(func(c change) (sketch.Edit, error) { return sketch.Apply(c.Source, c.Action, reg) }),
 		"survey":  NewCall(Survey, reg), "conclude": NewCall(Conclude, reg), "judge": NewCall(Judge, reg),
 		"year": NewCall(AddUpYear, reg),
+		// For texts that the page got before it had the catalog.
+		"translate": brief(func(english []language.Both) ([]language.Both, error) { return english, nil }),
 	}
 }
 

@@ -112,7 +112,7 @@ func Units(reg *experiments.Registry) (all []Unit, err error) {
 		unit := Unit{Title: Translated(u.Title)}
 		for _, name := range u.Lessons {
 			raw, _ := reg.Open(experiments.Lessons, name)
-			first, _, _ := bytes.Cut(raw, []byte("\n")) // to parse them all would delay the first picture
+			first, _, _ := bytes.Cut(raw, []byte("\n")) // to parse them all would delay the start of nines lab
 			doc, err := document.Parse(name, first)
 			if err != nil || doc.Root.Get("title") == nil {
 				return nil, fmt.Errorf("the lesson %s does not begin with its title", name)

@@ -7,7 +7,8 @@ import (
 	"nines/sim"
 )
 
-// Text is a text in each language, so that the page can switch without asking again.
+// Text is a text in each language, so that the page can switch without asking again. Until the page
+// has supplied the catalog, both are English.
 type Text struct {
 	English string `json:"en"`
 	Chinese string `json:"zh"`

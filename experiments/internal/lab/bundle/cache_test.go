@@ -4,11 +4,9 @@ package bundle
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -99,15 +97,6 @@ func (b *bench) entry(code string) string {
 	name, err := entryName(sourceOf(code))
 	must(b.t, err)
 	return filepath.Join(b.Dir, name)
-}
-
-func unpack(packed []byte) string {
-	r, err := gzip.NewReader(bytes.NewReader(packed))
-	if err != nil {
-		return err.Error()
-	}
-	text, _ := io.ReadAll(r)
-	return string(text)
 }
 
 func TestBuildsOnceForEachSource(t *testing.T) {

@@ -78,7 +78,7 @@ func (c *compiler) prepare(ctx context.Context, source fs.FS) error {
 
 // compile returns one of the programs, gzipped.
 func (c *compiler) compile(ctx context.Context, name string, tell func(done, total int)) ([]byte, error) {
-	target := append(buildFlags(), "./experiments/internal/lab/"+name)
+	target := slices.Concat(buildFlags, []string{"./experiments/internal/lab/" + name})
 	const uncached = "{{if and .Stale .DepOnly}}{{.ImportPath}}{{end}}"
 	listed, err := c.run(ctx, &packageCounter{}, slices.Concat([]string{"list", "-deps", "-f", uncached}, target)...)
 	if err != nil {
@@ -128,16 +128,20 @@ func isWritable(dir string) bool {
 // compressionLevel takes half the time of the best one, and gives 0.3% more bytes.
 const compressionLevel = 7
 
-// compress returns a file gzipped. The header has no name and no time, so the same program
-// gives the same bytes.
+// compress returns the file of a program gzipped.
 func compress(path string) ([]byte, error) {
 	program, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
+	return gzipped(joinSegments(program)), nil
+}
+
+// gzipped writes a header with no name and no time, so the same data gives the same bytes.
+func gzipped(data []byte) []byte {
 	var packed bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&packed, compressionLevel) // the level is valid
-	_, err = w.Write(joinSegments(program))
-	err = cmp.Or(err, w.Close())
-	return packed.Bytes(), err
+	_, _ = w.Write(data)                                   // a buffer takes everything
+	_ = w.Close()
+	return packed.Bytes()
 }

@@ -5,7 +5,9 @@
 //	wasm_exec.js               Go's loader, of the Go that built the programs
 //	engine-HASH.wasm.gz        runs scenarios
 //	reporter-HASH.wasm.gz      draws figures and the report
-//	lab.json                   names the programs, the units, and what the page starts with
+//	lessons-HASH.json.gz       the shipped scenarios
+//	zh-HASH.txt.gz             the Chinese catalog, which only a page in Chinese fetches
+//	lab.json                   names these four, the units, and what the page starts with
 //
 // The page unpacks the programs itself, so a web server that does not compress
 // still delivers the small size. All paths are relative.

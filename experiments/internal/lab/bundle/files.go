@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"sync"
 
 	"nines/experiments/internal/lab"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/present/language"
 )
 
 const (
@@ -37,6 +39,8 @@ type manifest struct {
 	Version  string   `json:"version"`
 	Engine   download `json:"engine"`
 	Reporter download `json:"reporter"`
+	Lessons  download `json:"lessons"` // Units with their texts
+	Catalog  download `json:"catalog"` // the Chinese one, which the programs lack
 	Start
 	Units []lab.Unit `json:"units"`
 }
@@ -51,7 +55,7 @@ func (m manifest) awaited() (all []*building) {
 	return all
 }
 
-// download tells the page where a program is, and how long its progress bar is.
+// download tells the page where a file is, and how long its progress bar is.
 type download struct {
 	Building *building `json:"building,omitempty"` // there is no file yet
 	File     string    `json:"file"`
@@ -92,14 +96,19 @@ func newDraft(site fs.FS, start Start) (draft, error) {
 			return draft{}, err
 		}
 	}
-	units, err := listedUnits()
-	return draft{files, manifest{Version: tool.Version, Start: start, Units: units}}, err
+	d := draft{files, manifest{Version: tool.Version, Start: start}}
+	d.manifest.Catalog = files.add("zh", ".txt.gz", packedCatalog())
+	err = d.addCourse()
+	return d, err
 }
+
+// packedCatalog fits the programs, because they are built from the source of this one.
+var packedCatalog = sync.OnceValue(func() []byte { return gzipped([]byte(language.Source())) })
 
 func (d *draft) add(programs Programs) {
 	d.files[loaderName] = programs.Loader
-	d.manifest.Engine = d.files.add(engineName, programs.Engine)
-	d.manifest.Reporter = d.files.add(reporterName, programs.Reporter)
+	d.manifest.Engine = d.files.addProgram(engineName, programs.Engine)
+	d.manifest.Reporter = d.files.addProgram(reporterName, programs.Reporter)
 }
 
 // snapshot returns the files with the manifest. Later changes do not reach them.
@@ -110,14 +119,18 @@ func (d *draft) snapshot() Files {
 	return files
 }
 
-// add names a program after its content, so that no cache can deliver an older one.
-func (f Files) add(name string, program []byte) download {
+func (f Files) addProgram(name string, program []byte) download {
 	if len(program) == 0 {
 		return download{Building: &building{Program: name}}
 	}
-	name += "-" + checksum(program)[:16] + ".wasm.gz"
-	f[name] = program
-	return download{File: name, Bytes: len(program)}
+	return f.add(name, ".wasm.gz", program)
+}
+
+// add names a file after its content, so that no cache can deliver an older one.
+func (f Files) add(name, extension string, data []byte) download {
+	name += "-" + checksum(data)[:16] + extension
+	f[name] = data
+	return download{File: name, Bytes: len(data)}
 }
 
 func checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }

@@ -1,7 +1,10 @@
 package bundle
 
 import (
+	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"io"
 	"maps"
 	"net/http/httptest"
 	"os"
@@ -12,7 +15,10 @@ import (
 	"testing/fstest"
 
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/lab"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/systems"
 )
 
 func must(t *testing.T, err error) {
@@ -49,6 +55,15 @@ func equal(t *testing.T, got, want Files) {
 	}
 }
 
+func unpack(packed []byte) string {
+	r, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return err.Error()
+	}
+	text, _ := io.ReadAll(r)
+	return string(text)
+}
+
 func TestManifest(t *testing.T) {
 	var got, want map[string]any
 	must(t, json.Unmarshal(labOf(t, "one")[manifestName], &got))
@@ -56,8 +71,33 @@ func TestManifest(t *testing.T) {
 		"engine": {"file": "engine-`+checksum([]byte("engine one"))[:16]+`.wasm.gz", "bytes": 10},
 		"reporter": {"file": "reporter-`+checksum([]byte("reporter"))[:16]+`.wasm.gz", "bytes": 8}}`), &want))
 	delete(got, "units")
+	delete(got, "lessons")
+	delete(got, "catalog")
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestManifestNamesTheCatalog(t *testing.T) {
+	files := labOf(t, "one")
+	var m manifest
+	must(t, json.Unmarshal(files[manifestName], &m))
+	packed := files[m.Catalog.File]
+	if len(packed) != m.Catalog.Bytes || unpack(packed) != language.Source() {
+		t.Errorf("%+v is not the catalog", m.Catalog)
+	}
+}
+
+func TestManifestNamesTheLessons(t *testing.T) {
+	files := labOf(t, "one")
+	var m manifest
+	var got []lab.Unit
+	must(t, json.Unmarshal(files[manifestName], &m))
+	must(t, json.Unmarshal([]byte(unpack(files[m.Lessons.File])), &got))
+	want, err := lab.Units(systems.Builtin())
+	must(t, err)
+	if !reflect.DeepEqual(got, want) || got[0].Lessons[0].Text == "" {
+		t.Errorf("%+v does not have the lessons", m.Lessons)
 	}
 }
 

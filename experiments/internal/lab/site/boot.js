@@ -1,7 +1,7 @@
-// Booting fetches the engine and starts its workers. That takes longest, so it begins at once:
+// Booting fetches the engine and the lessons, and starts the workers. That takes longest, so it begins at once:
 // this module waits neither for the document nor for the other modules, and touches no element.
-import { Engine, hasFewCores, load } from "./engine.js";
-/** @import { Manifest } from "./protocol.js" */
+import { Engine, hasFewCores, load, loadText } from "./engine.js";
+/** @import { Manifest, Unit } from "./protocol.js" */
 
 const tellEvery = 200; // ms: painting the bar takes time from unpacking
 
@@ -10,7 +10,7 @@ export const progress = { share: 0, isBuilding: false, changed: () => {} };
 /** @type {Promise<Manifest>} */
 export const manifest = fetch("lab.json", { cache: "no-cache" }).then((response) => response.json());
 
-async function boot() {
+async function startEngine() {
   let told = -Infinity;
   const program = await load((await manifest).engine, (share, phase) => {
     if (share < 1 && performance.now() - told < tellEvery) return;
@@ -22,8 +22,11 @@ async function boot() {
   const [engine, runner] = [new Engine(program), new Engine(program)];
   // The first call of a worker is slow, so the runner makes it now too, unless that delays the picture.
   const starting = hasFewCores ? [engine] : [engine, runner];
-  const [shipped] = await Promise.all(starting.map((each) => each.call("units", {})));
-  return { engine, runner, shipped };
+  await Promise.all(starting.map((each) => each.translate([])));
+  return { engine, runner };
 }
 
-export const booted = boot();
+/** @type {Promise<Unit[]>} */
+const lessons = manifest.then((files) => loadText(files.lessons)).then(JSON.parse);
+
+export const booted = Promise.all([startEngine(), lessons]).then(([engines, shipped]) => ({ ...engines, shipped }));

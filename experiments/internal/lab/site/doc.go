@@ -1,7 +1,7 @@
 // Package site has the page of the lab: HTML, style sheets, and JavaScript modules that
 // a browser runs as they are.
 //
-//	boot.js     fetches and starts the engine, before anything else
+//	boot.js     fetches the engine and the lessons, and starts the engine, before anything else
 //	shell.js    what works without the engine, and what waits for it
 //	lab.js      the state of the page, and what changes it
 //	player.js   time: play, pause, step, go back
@@ -23,7 +23,7 @@
 //	files.js    opens or imports files; picker.js takes those that are dropped or chosen
 //	export.js   the link, the text, the figures and the report that a reader saves
 //	link.js     a scenario in an address
-//	engine.js   workers; worker.js is the other end
+//	engine.js   workers, and the Chinese catalog that they are sent; worker.js is the other end
 //	texts.js    all words of the page, in English and Chinese
 //	served.js   says so if the server gives scripts the wrong type
 //

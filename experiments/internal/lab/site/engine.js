@@ -1,5 +1,5 @@
 import { LocalizedError, notLoaded, pick, say } from "./texts.js";
-/** @import { Calls, Download, Manifest, OnProgress, Pending, Reply } from "./protocol.js" */
+/** @import { Calls, Download, Manifest, OnProgress, Pending, Reply, Text } from "./protocol.js" */
 
 const askEvery = 250; // ms
 
@@ -50,6 +50,36 @@ export async function load(download, progress, slice = Infinity) {
   return WebAssembly.compileStreaming(new Response(program, { headers: { "Content-Type": "application/wasm" } }));
 }
 
+/** @param {Download} download of a packed text */
+export async function loadText({ file }) {
+  const response = await fetch(file);
+  if (!response.ok) throw new Error(`${file}: ${response.status}`);
+  const fetched = await response.blob();
+  const isPacked = (await fetched.slice(0, 1).text()) === "\x1f"; // the browser may have unpacked it
+  const text = await new Response(isPacked ? fetched.stream().pipeThrough(new DecompressionStream("gzip")) : fetched).text();
+  // The lessons and the catalog both begin so. Some servers answer any address with a page.
+  if (!text.startsWith("[")) throw new LocalizedError(() => say("otherFile", file));
+  return text;
+}
+
+// The programs lack the Chinese catalog. Once it is here, each worker gets it with its next call.
+export let catalog = "";
+
+/** @param {Download} download */
+export async function loadCatalog(download) {
+  catalog = await loadText(download);
+}
+
+/**
+ * textsIn returns the texts that lie anywhere in answers of a program.
+ * @param {unknown} data
+ * @returns {Text[]}
+ */
+function textsIn(data) {
+  if (typeof data !== "object" || data === null) return [];
+  return "en" in data && "zh" in data ? [/** @type {Text} */ (data)] : Object.values(data).flatMap(textsIn);
+}
+
 // A Program is loaded when it is first needed, and once.
 export class Program {
   /** @type {Promise<WebAssembly.Module> | null} */
@@ -93,6 +123,7 @@ export class Engine {
   /** @type {Map<number, Pending>} */
   #calls = new Map();
   #last = 0;
+  #hasCatalog = false; // the worker has been sent it
   /** @type {File[]} */
   files = []; // that the program may read
 
@@ -118,9 +149,11 @@ export class Engine {
       this.#worker.onmessage = (/** @type {MessageEvent<Reply>} */ { data }) => this.#hear(data);
       this.#worker.onerror = () => this.#hear({ crashed: true });
       this.#worker.postMessage(this.program);
+      this.#hasCatalog = false;
     }
     const id = ++this.#last;
-    this.#worker.postMessage({ id, name, request, files: this.files });
+    this.#worker.postMessage({ id, name, request, files: this.files, catalog: this.#hasCatalog ? "" : catalog });
+    this.#hasCatalog = catalog !== "";
     return new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject, tell }));
   }
 
@@ -140,6 +173,17 @@ export class Engine {
     } finally {
       if (this.#worker === worker) this.stop();
     }
+  }
+
+  /**
+   * translate fills in the Chinese of answers that were given without the catalog. It knows whole sentences
+   * only, so an answer with texts that the program has put together must be asked for again.
+   * @param {(object | null)[]} answers
+   */
+  async translate(answers) {
+    const texts = textsIn(answers);
+    const translated = await this.call("translate", texts.map(({ en }) => en));
+    texts.forEach((text, i) => (text.zh = translated[i].zh));
   }
 
   // stopIfStuck stops the engine unless it soon answers. A run in which no time passes takes minutes to fail.

@@ -41,6 +41,12 @@ export class Exporter {
     byId("figures").replaceChildren();
   }
 
+  // forget also drops the last report.
+  forget() {
+    this.#drawn = null;
+    this.invalidate();
+  }
+
   stop() {
     this.#turn++;
     this.#reporter?.stop();

@@ -5,7 +5,7 @@ import { Controls } from "./controls.js";
 import { Course } from "./course.js";
 import { byId, offer } from "./dom.js";
 import { Editor } from "./editor.js";
-import { Program, Stopped } from "./engine.js";
+import { catalog, Program, Stopped } from "./engine.js";
 import { Files } from "./files.js";
 import { showLessons } from "./home.js";
 import { useLabels } from "./labels.js";
@@ -308,6 +308,21 @@ function translate() {
   render();
 }
 
+// useCatalog is called at most once. Until then, the Chinese of every answer was English. The runs are made
+// again, at the same instant. What a click or a file has led to is translated as it is.
+function useCatalog() {
+  exporter.forget();
+  return player.enqueueRestart(async (to) => {
+    await engine.translate([state.edit, runs.mark, ...sketching.answers]);
+    if (runs.judge.busy) check();
+    runs.discardTexts();
+    const followsRequests = player.follows;
+    if (state.visit) await adopt({ to }, state.edit);
+    if (followsRequests) tour.replay();
+    sketching.questions.askAgain(sketching.design);
+  });
+}
+
 const { config, own, units, engine, runner, shipped } = await started;
 /** @type {Lesson[]} */
 const lessons = [...(own ? [own] : []), ...shipped.flatMap((unit) => unit.lessons).filter(({ name }) => name !== own?.name)];
@@ -336,7 +351,10 @@ const runs = new Runs(runner, { render, fail });
 const reporter = new Program(config.reporter);
 const sketching = new Sketching(engine, reporter, player, { revise, turn, leave, render, fail });
 const files = new Files(engine.program, reporter, {
-  imported: (made) => sketching.take(made),
+  imported: async (made) => {
+    if (catalog) await engine.translate([made]); // it may have come during the import
+    await sketching.take(made);
+  },
   opened: async (name, text, warning) => {
     await leave({ name, text, design: sketching.active && !state.home ? "" : undefined });
     if (warning) fail(new LocalizedError(() => pick(warning)));
@@ -364,4 +382,4 @@ byId("stop").onclick = () => {
   if (!runs.busy && !exporter.busy && !player.behind) return runs.follow();
   for (const work of [player, runs, exporter]) work.stop();
 };
-await attach({ follow, translate, offerTemplates: () => sketching.offerTemplates(), take: (found) => files.take(found) });
+await attach({ follow, translate, useCatalog, offerTemplates: () => sketching.offerTemplates(), take: (found) => files.take(found) });

@@ -107,8 +107,19 @@ func (b *tab) lookEverywhere(name string) {
 		if language == "zh" {
 			b.findEnglish(name)
 		}
-		b.press("#language")
+		b.switchLanguage()
 	}
+}
+
+// working is true while the page has runs or questions to finish.
+const working = `[...document.querySelectorAll("#stop, #asked .stop")].some((e) => e.checkVisibility())`
+
+// switchLanguage waits until the texts have followed. The first switch to Chinese repeats runs and questions.
+func (b *tab) switchLanguage() {
+	b.Helper()
+	b.press("#language")
+	b.wait(`$("#language").ariaBusy !== "true" && $("#stage").ariaBusy !== "true"`)
+	b.wait(`document.documentElement.lang === "en" || !` + working + ` || ` + english + `.length === 0`)
 }
 
 // english lists the words on the page that are not in the data of the scenario, nor names of its machines or units.

@@ -8,7 +8,7 @@ export type Language = "en" | "zh";
 export type Text = Record<Language, string>;
 
 export type Download = { file: string; bytes: number; building?: { program: "engine" | "reporter"; share: number; failed: boolean } };
-export type Manifest = { engine: Download; reporter: Download; language: Language | ""; scenario: Source | null; units: ListedUnit[] };
+export type Manifest = { engine: Download; reporter: Download; lessons: Download; catalog: Download; language: Language | ""; scenario: Source | null; units: ListedUnit[] };
 export type ListedUnit = { title: Text; lessons: { name: string; title: Text; course: boolean }[] };
 export type OnProgress = (share: number, phase: "building" | "loading") => void;
 
@@ -121,7 +121,7 @@ export type Imported = { text: string; headline: Text; cautions: List<Text>; dou
 
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };
 export type Calls = {
-  units: Call<Record<string, never>, Unit[]>;
+  translate: Call<string[], Text[]>;
   read: Call<string, { text: string; warning?: Text }>;
   open: Call<Source, Outline>;
   seek: Call<Move, Frame>;
@@ -141,11 +141,11 @@ export type Calls = {
 };
 
 type SomeCall = Calls[keyof Calls];
-export type Request = { id: number; name: keyof Calls; request: SomeCall["request"]; files: File[] };
+export type Request = { id: number; name: keyof Calls; request: SomeCall["request"]; files: File[]; catalog: string };
 export type Reply = { id: number; told?: SomeCall["told"]; answer: SomeCall["answer"]; error?: Text; problems?: Problem[]; crashed?: false } | { crashed: true };
 export type Pending = { resolve(answer: SomeCall["answer"]): void; reject(why: Error): void; tell?(told: SomeCall["told"]): void };
 
-// A worker gets Go from wasm_exec.js, and nines from the program.
+// A worker gets Go from wasm_exec.js, and nines and supply from the program.
 declare global {
   class Go {
     env: Record<string, string>;
@@ -154,4 +154,5 @@ declare global {
   }
   var piece: (file: number, from: number) => Uint8Array | null;
   function nines(name: keyof Calls, request: string, tell: (told: string) => void): string;
+  function supply(catalog: string): string;
 }

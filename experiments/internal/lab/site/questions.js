@@ -134,6 +134,21 @@ export class Questions {
     this.page.render();
   }
 
+  /**
+   * askAgain drops all answers, and asks the questions that had been asked about the design on screen.
+   * @param {Design | null} design
+   */
+  askAgain(design) {
+    const asked = sorts.filter((sort) => this.#running.has(sort) || design?.variants.some((variant) => this.#of(sort, variant)));
+    const [open, awaited] = [this.#open, this.#awaited];
+    this.#awaited = null; // or to stop would save the report
+    sorts.forEach((sort) => this.#stop(sort));
+    this.#known.clear();
+    if (design) for (const sort of asked) this.ask(sort, design);
+    [this.#open, this.#awaited] = [open, design && awaited];
+    this.page.render();
+  }
+
   /** @param {Inquiry} question @param {Engine} engine */
   async #answer(question, engine) {
     const key = JSON.stringify(question);

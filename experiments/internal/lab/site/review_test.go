@@ -31,6 +31,8 @@ func (d *designer) checkReport(file, page, improved string) {
 func TestARemedyIsAppliedAndUndone(t *testing.T) {
 	d := newDesigner(t, "")
 	d.sketchShop()
+	d.switchLanguage() // and back, so that the catalog is there and no later switch repeats the review
+	d.switchLanguage()
 	d.use(".ask[value=review]")
 	d.use(".raise")
 	d.wait(`text(".review .reviewed").includes("misses its goal of 99.99%") && $("#board [data-name=db] .sign.stops")`)

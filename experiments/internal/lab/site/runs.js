@@ -84,10 +84,14 @@ export class Runs {
     if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) this.overview = nothing;
     [this.#source, this.#followed] = [source, true];
     if (!this.outcome && !this.runner.busy) this.#work(() => this.#conclude(source));
+    /** @param {Overview} overview of runs that are repeated must not take a tour's stops away */
+    const noteIfAhead = (overview) => {
+      if ((overview.stops ?? []).length >= (this.overview.stops ?? []).length) this.#note(overview);
+    };
     const survey = () => {
       if (this.#held !== survey) return;
       this.#held = null;
-      this.#work(async () => this.#note({ ...(await this.surveyor.alone("survey", source, (overview) => this.#note(overview))), whole: true }));
+      this.#work(async () => this.#note({ ...(await this.surveyor.alone("survey", source, noteIfAhead)), whole: true }));
     };
     this.surveyor.stop();
     this.#held = survey;
@@ -105,6 +109,12 @@ export class Runs {
     });
     this.estimates = this.outcome.estimates ?? [];
     this.#held?.();
+  }
+
+  // discardTexts makes the next follow repeat all runs. Until they tell more, the picture keeps what it has.
+  discardTexts() {
+    this.runner.stop();
+    this.outcome = null;
   }
 
   // leave drops all that is known.

@@ -2,11 +2,11 @@
 // What needs the engine waits here, with the progress in view, until lab.js attaches itself.
 import { booted, manifest, progress } from "./boot.js";
 import { byId, setText } from "./dom.js";
-import { Stopped } from "./engine.js";
+import { catalog, loadCatalog, Stopped } from "./engine.js";
 import { showHome } from "./home.js";
 import { plainName } from "./link.js";
 import { listenForFiles } from "./picker.js";
-import { asLocalized, isLanguage, language, notLoaded, pick, say, setLanguage } from "./texts.js";
+import { asLocalized, isLanguage, language, noCatalog, notLoaded, pick, say, setLanguage } from "./texts.js";
 /** @import { Found } from "./picker.js" */
 /** @import { ListedUnit, Manifest, Source } from "./protocol.js" */
 
@@ -14,6 +14,7 @@ import { asLocalized, isLanguage, language, notLoaded, pick, say, setLanguage } 
  * @typedef {object} Lab
  * @property {() => Promise<void>} follow shows what the address asks for
  * @property {() => void} translate
+ * @property {() => void} useCatalog replaces the texts that the programs gave without it
  * @property {() => Promise<void>} offerTemplates
  * @property {(found: Found[]) => Promise<void>} take
  */
@@ -27,6 +28,8 @@ let lab = /** @type {Lab | null} */ (null);
 let pending = /** @type {Task | null} */ (null); // the last that was asked for before there was a lab
 let notice = /** @type {(() => string) | null} */ (null);
 let bootError = /** @type {Error | null} */ (null);
+let catalogNotice = notice; // says that the last fetch has failed
+let fetchingCatalog = /** @type {Promise<void> | null} */ (null);
 export let languageChosen = false; // by the reader, so links keep it
 
 export const asked = () => new URLSearchParams(location.hash.slice(1));
@@ -64,6 +67,22 @@ function chooseLanguage(fallback) {
   const code = asked().get("lang");
   languageChosen = isLanguage(code);
   setLanguage([code, fallback, navigator.language.slice(0, 2)].find(isLanguage) ?? "en");
+}
+
+// demandCatalog fetches the catalog if the language needs it. After a failure, the next demand tries again.
+function demandCatalog() {
+  if (language !== "zh" || catalog || fetchingCatalog) return;
+  byId("language").ariaBusy = "true";
+  if (notice === catalogNotice) dismiss();
+  /** @param {unknown} error */
+  const refuse = (error) => {
+    fail(noCatalog(error));
+    catalogNotice = notice;
+  };
+  fetchingCatalog = loadCatalog(config.catalog).then(() => void lab?.useCatalog(), refuse).finally(() => {
+    fetchingCatalog = null;
+    byId("language").ariaBusy = "false";
+  });
 }
 
 /**
@@ -113,6 +132,7 @@ const perform = (task) => (lab ? task(lab).catch(fail) : postpone(task));
 
 /** @param {Lab} ready */
 export async function attach(ready) {
+  await fetchingCatalog; // or the scenario would be opened twice
   lab = ready;
   byId("loading").hidden = true;
   await lab.follow();
@@ -127,6 +147,7 @@ function listen() {
   byId("language").onclick = () => {
     setLanguage(language === "en" ? "zh" : "en");
     languageChosen = true;
+    demandCatalog();
     showNotice();
     if (lab) lab.translate();
     else showWaiting();
@@ -135,6 +156,7 @@ function listen() {
     pending = null;
     dismiss();
     chooseLanguage(language);
+    demandCatalog();
     if (lab) lab.follow();
     else showWaiting();
   });
@@ -151,6 +173,7 @@ async function start() {
   if (scenario?.text) own = { name: plainName(scenario.name), text: scenario.text.replace(/\r\n?/g, "\n") }; // as the editor has it
   units = config.units.map((unit) => ({ ...unit, lessons: unit.lessons.filter(({ name }) => name !== own?.name) }));
   chooseLanguage(config.language);
+  demandCatalog();
   listen();
   showWaiting();
   return { config, own, units, ...(await booted) };

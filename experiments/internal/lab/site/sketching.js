@@ -72,6 +72,11 @@ export class Sketching {
     byId("to-origin").onclick = () => history.back();
   }
 
+  // answers are those that draw does not ask for again.
+  get answers() {
+    return [this.#palette, this.#imported];
+  }
+
   // The click that leaves a field must not wipe out what is said of its value.
   #dismiss() {
     if (performance.now() - this.#refusedAt > noticeTime) this.#refusal = null;

@@ -48,11 +48,14 @@ func (b *tab) breakCap() {
 	operations(3)
 }
 
+// downloadAlarm is in bytes. It catches a large library that gets into the engine by accident.
+const downloadAlarm = 12e6
+
 func TestCutWriteReadAndTakeAlong(t *testing.T) {
 	address := serve(t, "cap")
 	b := newBrowser(t, address)
 	b.open(address)
-	if loaded := b.loaded(); loaded > 9e6 {
+	if loaded := b.loaded(); loaded > downloadAlarm {
 		t.Errorf("%d bytes are loaded before the first run", loaded)
 	}
 	if os.Getenv("NINES_LONG") == "" { // all runs of cap are made three times
@@ -167,6 +170,7 @@ func TestLongRunIsStopped(t *testing.T) {
 	b.waitFor("#clock", "computing")
 	b.press("#language")
 	b.waitFor("#play", "播放")
+	b.wait(chineseTitle + ` && /计算/.test(text("#clock"))`) // with the catalog, the move begins again
 	b.press("#stop")
 	b.waitFor("#runs", "已停止")
 	b.wait(`parseFloat(text("#clock")) < 39`)

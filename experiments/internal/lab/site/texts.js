@@ -37,6 +37,8 @@ const texts = {
   building: ["Building the simulator", "正在编译仿真器"],
   firstBuild: ["The first start from source takes a minute or more. This page will continue automatically.", "首次从源码启动需要一分钟或更久，完成后本页会自动继续。"],
   cancel: ["Cancel", "取消"],
+  noCatalog: ["The Chinese texts could not be loaded, so lessons and results stay English. Switch the language to try again. ({1})", "无法加载中文文本，课程和结果仍以英文显示。切换语言即可重试。（{1}）"],
+  otherFile: ["the server has sent something else for {1}", "服务器返回的不是 {1}"],
   notLoaded: ["The simulator could not be loaded: {1}", "无法加载仿真器：{1}"],
   crashed: ["The simulator has stopped, probably for lack of memory. Make the scenario smaller, or use nines run.", "仿真器已停止，可能是内存不足。请缩小场景，或改用 nines run。"],
   damagedLink: ["This link is damaged or cut short. Ask for it again, or for the scenario file.", "链接已损坏或不完整。请重新索取链接或场景文件。"],
@@ -347,7 +349,13 @@ export class LocalizedError extends Error {
 export const asLocalized = (error) => (error instanceof LocalizedError ? error : new LocalizedError(() => String(error)));
 
 /** @param {unknown} error */
-export const notLoaded = (error) => new LocalizedError(() => say("notLoaded", error instanceof Error ? error.message : String(error)));
+const reasonOf = (error) => (error instanceof Error ? error.message : String(error));
+
+/** @param {unknown} error */
+export const notLoaded = (error) => new LocalizedError(() => say("notLoaded", reasonOf(error)));
+
+/** @param {unknown} error */
+export const noCatalog = (error) => new LocalizedError(() => say("noCatalog", reasonOf(error)));
 
 /**
  * clock prints microseconds in a unit that suits a run of some length.

@@ -35,7 +35,7 @@ export class Tour {
     this.page = page;
     byId("next").onclick = () => this.#next();
     byId("leave-tour").onclick = () => this.#leave();
-    byId("replay").onclick = () => this.#go(this.#place());
+    byId("replay").onclick = () => this.replay();
     byId("previous").onclick = () => this.#go(this.#place() >= 0 ? this.#place() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
     // Whoever moves through time by hand has left the way to a stop.
     const leave = () => (this.#goal = this.#wanted = this.#dismissed = -1);
@@ -48,6 +48,10 @@ export class Tour {
     this.#visited = this.#wanted = this.#goal = this.#dismissed = this.#shown = -1;
     this.#finished = false;
     byId("lab").classList.remove("touring");
+  }
+
+  replay() {
+    this.#go(this.#place());
   }
 
   // applies tells whether the runs on screen are those that the author has described, or the viewer may be the author.

@@ -26,10 +26,12 @@ onmessage = async ({ data }) => {
     started = WebAssembly.instantiate(data, go.importObject).then((instance) => void go.run(instance));
     return;
   }
-  const { id, name, request } = data;
+  const { id, name, request, catalog } = data;
   files = data.files;
   try {
     await started;
+    const refusal = catalog && supply(catalog);
+    if (refusal) return postMessage({ id, error: { en: refusal, zh: refusal } });
     const reply = nines(name, JSON.stringify(request), (told) => postMessage({ id, told: JSON.parse(told) }));
     postMessage({ id, ...JSON.parse(reply) });
   } catch {

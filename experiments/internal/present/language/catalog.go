@@ -6,21 +6,30 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
-	"sync"
 )
 
 //go:embed zh
 var files embed.FS
 
-// chinese returns the Chinese catalog. It is parsed on first use, so English output does not pay for
-// it.
-var chinese = sync.OnceValue(func() *catalog {
-	entries, err := readFolder(files, "zh")
-	if err != nil {
-		panic("language: " + err.Error()) // the files are ours
+// Source returns the Chinese catalog as one text, for a program that lacks it: see Supply.
+func Source() string {
+	var text strings.Builder
+	names, _ := fs.Glob(files, "zh/*.txt") // the pattern is valid
+	for _, name := range names {
+		file, _ := files.ReadFile(name) // it is embedded
+		fmt.Fprintf(&text, "[%s]\n%s\n", wholeTexts, file)
 	}
-	return newCatalog(entries)
-})
+	return text.String()
+}
+
+// parse reads what Source returns.
+func parse(source string) (*catalog, error) {
+	entries, err := read("the Chinese catalog", source)
+	if err != nil {
+		return nil, err
+	}
+	return newCatalog(entries), nil
+}
 
 // phrase is the key of a catalog entry. The same English may have a different translation in each
 // section.
@@ -34,26 +43,6 @@ const wholeTexts = "text"
 type entry struct {
 	phrase
 	file, translation string
-}
-
-// readFolder reads the files of a catalog.
-func readFolder(files fs.FS, folder string) (all []entry, err error) {
-	names, err := fs.Glob(files, folder+"/*.txt")
-	if err != nil {
-		return nil, err
-	}
-	for _, name := range names {
-		text, err := fs.ReadFile(files, name)
-		if err != nil {
-			return nil, err
-		}
-		entries, err := read(name, string(text))
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, entries...)
-	}
-	return all, nil
 }
 
 // read parses one catalog file; the package comment describes the format. An entry is one or more "< "

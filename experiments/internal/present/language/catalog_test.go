@@ -60,6 +60,15 @@ func TestCatalog(t *testing.T) {
 	}
 }
 
+// A section that is open at the end of one file must not go on in the next.
+func TestSourceHasTheEntriesOfTheFiles(t *testing.T) {
+	joined, err := read("source", Source())
+	same := func(a, b entry) bool { return a.phrase == b.phrase && a.translation == b.translation }
+	if err != nil || len(joined) == 0 || !slices.EqualFunc(joined, entries(), same) {
+		t.Errorf("%d entries, want those %d of the files; error %v", len(joined), len(entries()), err)
+	}
+}
+
 func TestWrongCatalog(t *testing.T) {
 	for text, want := range map[string]string{
 		"< one\n\n< two\n> 二\n": "x:1: want a translation",

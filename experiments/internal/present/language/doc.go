@@ -29,6 +29,9 @@
 // A pattern must match a whole sentence, and the one with the most literal text is tried
 // first. If none matches, the sentence stays English.
 //
+// A program for a browser (GOOS=js) lacks the catalog, so that a reader of English does not download it.
+// Its texts stay English until it passes the text of [Source] to Supply.
+//
 // The package draws nothing, so that a browser can load it early. Figures and the page of
 // a result are translated by their own packages:
 //

@@ -1,6 +1,7 @@
 package language
 
 import (
+	"io/fs"
 	"slices"
 	"strings"
 )
@@ -43,6 +44,26 @@ func Without(i int) func(english string) string {
 		}
 		return english
 	}
+}
+
+// readFolder reads the files of a catalog one by one, so that entries and errors name their file.
+func readFolder(files fs.FS, folder string) (all []entry, err error) {
+	names, err := fs.Glob(files, folder+"/*.txt")
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		text, err := fs.ReadFile(files, name)
+		if err != nil {
+			return nil, err
+		}
+		entries, err := read(name, string(text))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, entries...)
+	}
+	return all, nil
 }
 
 func entries() []entry {
