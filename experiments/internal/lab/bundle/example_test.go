@@ -14,6 +14,6 @@ func ExampleAssemble() {
 	fmt.Println(len(files), "files")
 	fmt.Printf("%s\n", files["engine-ba7816bf8f01cfea.wasm.gz"])
 	// Output:
-	// 5 files
+	// 7 files
 	// abc
 }

@@ -1,6 +1,6 @@
 // Booting fetches the engine and the lessons, and starts the workers. That takes longest, so it begins at once:
 // this module waits neither for the document nor for the other modules, and touches no element.
-import { Engine, hasFewCores, load, loadText } from "./engine.js";
+import { Engine, hasFewCores, load, loadText, prepareWorker } from "./engine.js";
 /** @import { Manifest, Unit } from "./protocol.js" */
 
 const tellEvery = 200; // ms: painting the bar takes time from unpacking
@@ -13,6 +13,7 @@ export const manifest = fetch("lab.json", { cache: "no-cache" }).then((response)
 async function startEngine() {
   let told = -Infinity;
   const program = await load((await manifest).engine, (share, phase) => {
+    if (phase === "loading") prepareWorker();
     if (share < 1 && performance.now() - told < tellEvery) return;
     told = performance.now();
     progress.share = share;

@@ -108,6 +108,15 @@ export class Program {
 // TypeScript's Worker does not know trusted types yet.
 const script = /** @type {string} */ (window.trustedTypes?.createPolicy("worker", { createScriptURL: (url) => (url === "worker.js" ? url : "") }).createScriptURL("worker.js") ?? "worker.js");
 
+let spareWorker = /** @type {Worker | null} */ (null);
+
+// prepareWorker starts the next worker ahead of its program. Go's loader must have been built.
+export function prepareWorker() {
+  if (spareWorker) return;
+  spareWorker = new Worker(script);
+  spareWorker.onerror = () => (spareWorker = null); // the worker that takes its place will tell
+}
+
 // With so few cores, one worker takes its time from another. They then begin in the order in which the reader needs them.
 export const hasFewCores = navigator.hardwareConcurrency <= 2;
 
@@ -145,7 +154,8 @@ export class Engine {
    */
   call(name, request, tell) {
     if (!this.#worker) {
-      this.#worker = new Worker(script);
+      this.#worker = spareWorker ?? new Worker(script);
+      spareWorker = null;
       this.#worker.onmessage = (/** @type {MessageEvent<Reply>} */ { data }) => this.#hear(data);
       this.#worker.onerror = () => this.#hear({ crashed: true });
       this.#worker.postMessage(this.program);
