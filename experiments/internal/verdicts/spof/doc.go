@@ -40,9 +40,10 @@
 //
 // Package trial provides machine equivalence, waiting at a reduced load, resource levels and stress
 // tests. A run has the full load up to the horizon, unless all its requests fail, and also whenever only
-// some fail. It continues while a resource such as a thread pool is filling up. If the first run has no
-// lasting outage, its final state is stress-tested. A state that collapses then gets a soak test, as
-// does one in which chance may trip a health check, liveness probe, circuit breaker or outlier ejection.
+// some fail. It continues while a resource such as a thread pool is filling up, and until each kind of
+// call that could begin to fill one has been made often enough. If the first run has no lasting outage,
+// its final state is stress-tested. A state that collapses then gets a soak test, as does one in which
+// chance may trip a health check, liveness probe, circuit breaker or outlier ejection.
 //
 // # Glossary
 //
