@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/scenarios/circles"
 	"nines/experiments/param"
 	"nines/experiments/systems/internal/shared"
+	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/service"
 	"nines/sim/dist"
@@ -261,31 +262,10 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 			return where + ".calls." + key, err
 		}
 	}
-	key, err := o.checkReplacedCalls(s)
-	if err != nil {
-		return "calls." + key, err
-	}
 	ways := slices.DeleteFunc(o.Passes(), func(name string) bool { return !answers(s, self, name) })
 	if len(ways) > 1 {
 		return "calls." + ways[1], fmt.Errorf("calls %q and %q both lead to a store, but only one result can be returned: name the operation to call on %[2]q, as in %[2]s: {do: %s}, or, in a variant, remove %[1]q with %[1]s: ~",
 			ways[0], ways[1], s.UsualVerb(ways[1]).Name)
-	}
-	return "", nil
-}
-
-// checkReplacedCalls checks the policies of the service's calls if every endpoint has its own instead.
-// No request makes them, but each machine still builds their breakers and pools.
-func (o *options) checkReplacedCalls(s *experiments.Scenario) (string, error) {
-	inherits := func(e param.Named[endpoint]) bool { return e.Options.calls == nil }
-	if len(o.endpoints) == 0 || slices.ContainsFunc(o.endpoints, inherits) {
-		return "", nil
-	}
-	for i := range o.calls {
-		c := &o.calls[i]
-		key, err := c.Options.Policies.Check(s, callee(c), o.Machines())
-		if err != nil {
-			return c.Name + "." + key, err
-		}
 	}
 	return "", nil
 }
@@ -341,6 +321,9 @@ func (f *farm) handle(settings *service.Options) {
 	}
 	f.protect(&settings.Overload)
 	settings.Calls = f.dependencies(o.calls, s.Verbs(f.name))
+	if o.replacesCalls() {
+		f.dropUncheckedPolicies(settings.Calls)
+	}
 	for i, offered := range o.Endpoints(s) {
 		e := &o.endpoints[i].Options
 		made := service.Endpoint{Name: offered.Name, Service: cmp.Or(e.service, o.Service), Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel), Priority: e.priority}
@@ -351,4 +334,21 @@ func (f *farm) handle(settings *service.Options) {
 		settings.Endpoints = append(settings.Endpoints, made)
 	}
 	f.unroll(settings)
+}
+
+// replacesCalls tells whether every endpoint has calls of its own, so that no request makes those of the service.
+func (o *options) replacesCalls() bool {
+	inherits := func(e param.Named[endpoint]) bool { return e.Options.calls == nil }
+	return len(o.endpoints) > 0 && !slices.ContainsFunc(o.endpoints, inherits)
+}
+
+// dropUncheckedPolicies keeps the replaced calls of the service from building policies that checkCalls
+// has not seen. The calls are still dialled, as in earlier releases, whose digests must stay.
+func (f *farm) dropUncheckedPolicies(replaced []service.Dependency) {
+	for i := range replaced {
+		c := &f.options.calls[i]
+		policies := c.Options.Settings()
+		policies.Retry, policies.Budget, policies.Breaker = nil, nil, nil
+		replaced[i].Dial = func(env *nodes.Env) *ask.Caller { return f.world.Caller(env, f.name, callee(c), policies) }
+	}
 }

@@ -150,14 +150,10 @@ measure: {to: 3s}`
 	scenariotest.Expect(t, systems.Builtin(), scenario, "linearizable(db); fulfilled(users) = 100%; fulfilled(later) = 100%")
 }
 
-// No request makes a call that all endpoints replace, but its breaker is built all the same.
-func TestReplacedCallsAreChecked(t *testing.T) {
+// No request makes a call that all endpoints replace, so a mistake in its policies does no harm.
+func TestReplacedCallsMayHaveAnyPolicies(t *testing.T) {
 	const replaced = "systems.web.endpoints={page: {calls: {}}, other: {calls: {y: {}}}}"
-	scenariotest.Expect(t, systems.Builtin(), timed, "yield(users, page) = 100%", replaced, "systems.web.calls={z: {breaker: {}}}", "measure.to=1s")
-
-	_, err := decode.File("web.yaml", []byte(timed), []string{replaced, "systems.web.calls={x: {breaker: {wait-max: 3s}}}"}, systems.Builtin())
-	const want = "the longest wait, 3s, is shorter than the first, 1m0s"
-	if err == nil || !strings.Contains(err.Error(), want) {
-		t.Errorf("got %v, want %q", err, want)
+	for _, policies := range []string{"breaker: {}", "breaker: {wait-max: 3s}", "retry: {times: 1, base: 2s, max: 1s}", "budget: {}", "retry-refused: true"} {
+		scenariotest.Expect(t, systems.Builtin(), timed, "yield(users, page) = 100%", replaced, "systems.web.calls={z: {"+policies+"}}", "measure.to=1s")
 	}
 }
