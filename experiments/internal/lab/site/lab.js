@@ -107,9 +107,10 @@ async function adopt(move, edit = null, sameUntil = 0) {
   if (state.running !== null && state.running !== source.text) state.earlier.push(state.running);
   Object.assign(state, { running: source.text, shown: state.outline?.shown ?? [], textError: null, frame: null });
   if (!state.outline) return render(); // the designer makes no runs
+  const reached = player.reach(move); // the engine works on the picture while the page is laid out
   runs.follow({ ...source, shown: state.shown }, sameUntil);
   if (editor.text !== source.text) invalidate(); // typing came between
-  await player.reach(move);
+  await reached;
 }
 
 /** @param {Action} action */
