@@ -78,7 +78,7 @@ func (c *compiler) prepare(ctx context.Context, source fs.FS) error {
 
 // compile returns one of the programs, gzipped.
 func (c *compiler) compile(ctx context.Context, name string, tell func(done, total int)) ([]byte, error) {
-	target := slices.Concat(buildFlags, []string{"./experiments/internal/lab/" + name})
+	target := append(buildFlags(), "./experiments/internal/lab/"+name)
 	const uncached = "{{if and .Stale .DepOnly}}{{.ImportPath}}{{end}}"
 	listed, err := c.run(ctx, &packageCounter{}, slices.Concat([]string{"list", "-deps", "-f", uncached}, target)...)
 	if err != nil {

@@ -1,5 +1,10 @@
 package bundle
 
+import (
+	_ "embed"
+	"strings"
+)
+
 // settings override what the user has set for other work. Go takes an empty variable as
 // unset and then reads what go env -w has stored, so a list without elements is a comma.
 // The settings that say where modules, toolchains and caches are stay as they are.
@@ -9,6 +14,16 @@ var settings = []string{
 	"GOGC=1000", "GOMEMLIMIT=768MiB", // the compiler spends less of its time collecting
 }
 
-// buildFlags have nothing for the compiler, so the programs share Go's cache with each other, and with
-// any other build for a browser that has -trimpath.
-var buildFlags = []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
+//go:embed gcflags.txt
+var gcflags string
+
+// buildFlags are the same for both programs, so that the reporter reuses the engine's packages.
+func buildFlags() []string {
+	flags := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
+	for line := range strings.Lines(gcflags) {
+		if strings.HasPrefix(line, "-") {
+			flags = append(flags, strings.TrimSpace(line))
+		}
+	}
+	return flags
+}
