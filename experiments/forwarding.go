@@ -7,8 +7,8 @@ import (
 )
 
 // Forwarded returns what an operation means to a system to which it is passed on. That is its own
-// verb if the system has it, or has no store. Otherwise an operation that changes nothing becomes a
-// read if there are reads, and any other becomes the usual operation.
+// verb if the system has it, or has no store. A store may also know an operation that it does not declare.
+// Otherwise one that changes nothing becomes a read if there are reads, and any other the usual operation.
 //
 // The callers that World.Caller makes for a kind without Verbs apply this by themselves.
 func (s *Scenario) Forwarded(system string, v *ask.Verb) *ask.Verb {
@@ -16,12 +16,14 @@ func (s *Scenario) Forwarded(system string, v *ask.Verb) *ask.Verb {
 	if p == nil { // the decoder follows calls before it has refused wrong names
 		return v
 	}
-	verbs := s.Verbs(system)
+	verbs, effect := s.Verbs(system), s.effects(s.Store(system))
 	hasSeveralKeys := v.Each != nil || v.Transaction
 	takesIt := s.Store(system) == "" && !(hasSeveralKeys && p.Kind.Single)
 	switch {
 	case takesIt || slices.Contains(verbs, v):
 		return v
+	case effect != nil && effect(v) != nil:
+		return effect(v)
 	case !v.Mutates && slices.Contains(verbs, ask.Read):
 		return ask.Read
 	}

@@ -146,3 +146,12 @@ func (b instance) Account() any {
 	s.Books = &protocol.Books{Entries: s.Books.Entries, Busy: s.Books.Busy}
 	return shared.Books{Options: &s, Keeper: b.survey()}
 }
+
+// DoesAs lets the steps of two-phase commit pass through a service. Only a saga asks for them, so the
+// kind does not declare them.
+func (*options) DoesAs(v *ask.Verb) *ask.Verb {
+	if v == protocol.Prepare || v == protocol.Commit || v == protocol.Abort {
+		return v
+	}
+	return nil
+}
