@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
@@ -158,10 +157,9 @@ func positioned(err error) []*document.Error {
 func (m *model) errorsAbout(s *callgraph.System, err error) []*document.Error {
 	return slices.DeleteFunc(slices.Clone(positioned(err)), func(e *document.Error) bool {
 		cause := mistake.Of(e)
-		isQuoted := strings.Contains(e.Message, `"`+s.Name+`"`)
 		isNamed := slices.Contains(namePattern.FindAllString(cause.Name+" "+cause.Value, -1), s.Name)
 		isItsKey := cause.Kind == mistake.UnknownKey && m.corrections.changesPath("systems", s.Name, cause.Name)
-		return !isQuoted && !isNamed && !isItsKey
+		return !isNamed && !isItsKey
 	})
 }
 
