@@ -36,9 +36,15 @@ func rules() (all []*experiments.Measure) {
 }
 
 func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experiments.Quantity {
-	v := experiments.Once(o, rule.Name+"("+of+")", func(whole *experiments.Observation) *check.Verdict { // a part has no order of its own
+	return experiments.Once(o, rule.Name+"("+of+")", func(whole *experiments.Observation) experiments.Quantity { // a part has no order of its own
 		store := judged(whole.Scenario, of)
 		parts := partsOf(whole, rule, store, of)
+		// checkJudged knows only the transactions that are meant for this store. A service may also
+		// forward to it those that are meant for another.
+		if hasTransactions(store, parts) {
+			return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided,
+				Reason: errTransactions(store.Name).Error(), Obstacle: judge.OwnRemedy}
+		}
 		judge := rule.Judge
 		if model := store.Kind.Model; model != nil {
 			judge = model.Linearizable
@@ -47,11 +53,33 @@ func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experi
 		if verdict != nil && verdict.Status == check.Violated && store.Name == of && mayRemember(store) {
 			once := worst(parts, func(h history.History) check.Verdict { return judge(h.Merged(), whole.Scenario.Window.Budget) })
 			if once.Status == check.NoViolation {
-				return once
+				return quantityOf(once)
 			}
 		}
-		return verdict
+		return quantityOf(verdict)
 	})
+}
+
+// hasTransactions tells whether the history of a store has transactions. It reads the history only if
+// the store can execute them.
+func hasTransactions(store *experiments.Placed, parts iter.Seq[history.History]) bool {
+	if !slices.ContainsFunc(store.Kind.Verbs, func(v *ask.Verb) bool { return v.Transaction }) {
+		return false
+	}
+	for h := range parts {
+		if slices.ContainsFunc(h, func(op history.Op) bool { return op.Verb.Transaction }) {
+			return true
+		}
+	}
+	return false
+}
+
+func errTransactions(store string) error {
+	return fmt.Errorf("this check is for single operations, but system %q receives transactions: use strict-serializable(%[1]s) or a weaker level", store)
+}
+
+// quantityOf returns a verdict as the value of a measure, which is missing if the verdict is nil.
+func quantityOf(v *check.Verdict) experiments.Quantity {
 	if v == nil {
 		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}
 	}
@@ -133,7 +161,7 @@ func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 		return fmt.Errorf("kind %s has its own operations, and no model that defines their correct responses", p.Kind.Kind)
 	}
 	if p := judged(s, of); p != nil && s.Transacts(p.Name) {
-		return fmt.Errorf("this check is for single operations, but system %q receives transactions: use strict-serializable(%[1]s) or a weaker level", p.Name)
+		return errTransactions(p.Name)
 	}
 	if p := judged(s, of); p != nil && p.Kind.Model != nil && rule.Name != "linearizable" {
 		return fmt.Errorf("this check is for read and write, but system %q has other operations: use linearizable(%s)", p.Name, of)

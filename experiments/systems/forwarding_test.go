@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 )
@@ -96,4 +97,21 @@ func TestLenientStoresKeepTheirDigests(t *testing.T) {
 			t.Errorf("%s: digest %s, want %s", kind, got, want)
 		}
 	}
+}
+
+// The transactions are meant for other, and db gets them too. A checker of single operations would take
+// each for a write of its first key, and accuse db of the values that it leaves in the others.
+func TestForwardedTransactionsAreNotJudgedAsSingleOperations(t *testing.T) {
+	settings := []string{
+		"systems.db.kind=sharded", "systems.other={kind: sharded}", "load.users.asks={transfer: 100%}",
+		"load.users.keys=uniform(9)", "load.readers.keys=uniform(9)", "measure.report=[linearizable(db), causal(db)]",
+	}
+	o := scenariotest.Observe(t, systems.Builtin(), forwarding, settings...)
+	for _, e := range o.Scenario.Measures {
+		q := e.Evaluate(o)
+		if q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, "use strict-serializable(db)") {
+			t.Errorf("%s is %v: %s", e.Text, q.Verdict, q.Reason)
+		}
+	}
+	scenariotest.Expect(t, systems.Builtin(), forwarding, "strict-serializable(db)", settings...)
 }
