@@ -83,7 +83,8 @@ func writeGrades(name string, seed uint64, all []graded) error {
 }
 
 // formulaStart finds where a spreadsheet would begin a formula: at the start of a cell, or
-// after a semicolon, at which it parts the cells in some countries.
+// after a semicolon, at which it parts the cells in some countries. Package plots has the same pattern
+// for the CSV of figures, and shares no internal package with this one.
 var formulaStart = regexp.MustCompile(`(^|;)([\s"]*[=+\-@＝＋－＠])`)
 
 // inert returns a cell that stays text, by the apostrophe that OWASP ASVS 1.2.10 asks for.

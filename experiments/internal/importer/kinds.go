@@ -36,7 +36,8 @@ func (j *job) importWithKinds() (*Import, error) {
 	}
 	stated := m.statedKinds()
 	if len(stated) > 0 {
-		if m, err = j.model(stated); err != nil {
+		m, err = j.model(stated)
+		if err != nil {
 			return nil, err
 		}
 	}
