@@ -115,3 +115,16 @@ func TestForwardedTransactionsAreNotJudgedAsSingleOperations(t *testing.T) {
 	}
 	scenariotest.Expect(t, systems.Builtin(), forwarding, "strict-serializable(db)", settings...)
 }
+
+// The forwarded transaction sets an account of db, so the audits rightly find another total.
+func TestForwardedTransactionsLeaveTheBankUndecided(t *testing.T) {
+	o := scenariotest.Observe(t, systems.Builtin(), forwarding,
+		"systems.db.kind=sharded", "systems.other={kind: sharded}", "measure.report=[bank(db)]",
+		"load.users.keys=uniform(9)", "load.users.asks={audit: 100%}", "load.readers.keys=uniform(9)",
+		"load.admin={calls: web, script: [{at: 1s, transaction: w(0=5000)}]}",
+		"load.bankers={calls: db, open: 20/s, keys: uniform(9), asks: {transfer: 50%, audit: 50%}}")
+	q := o.Scenario.Measures[0].Evaluate(o)
+	if q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, "also receives other transactions") {
+		t.Errorf("bank(db) is %v: %s", q.Verdict, q.Reason)
+	}
+}

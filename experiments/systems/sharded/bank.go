@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 	"nines/workloads/history"
 )
@@ -17,11 +18,15 @@ func checkBank(s *experiments.Scenario, args experiments.Arguments) error {
 	case !slices.Contains(asked, ask.Transfer):
 		return fmt.Errorf("no workload sends transfers to %q: give one asks: {transfer: 95%%, audit: 5%%}", name)
 	case slices.Contains(asked, ask.Transact):
-		return fmt.Errorf("%q also receives other transactions, which may change the total balance", name)
+		return errOtherTransactions(name)
 	case o.keys(s) < usedKeys(s, name):
 		return fmt.Errorf("the workloads use keys beyond the %d accounts of %q that an audit reads", o.keys(s), name)
 	}
 	return nil
+}
+
+func errOtherTransactions(store string) error {
+	return fmt.Errorf("%q also receives other transactions, which may change the total balance", store)
 }
 
 // entry is a write of an account.
@@ -41,6 +46,11 @@ type balances struct {
 
 func bank(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	h := transactions(o, args)
+	// checkBank does not know the transactions that a service forwards, but that are meant for another store.
+	if slices.ContainsFunc(h, func(op history.Op) bool { return op.Verb == ask.Transact }) {
+		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided,
+			Reason: errOtherTransactions(args["system"]).Error(), Obstacle: judge.OwnRemedy}
+	}
 	b := balances{account: accountOf(o, args), amounts: make(map[entry]int64), after: make(map[entry]int64), spent: make(map[entry]*history.Op)}
 	for i := range h {
 		for _, s := range h[i].Transaction.Statements {
