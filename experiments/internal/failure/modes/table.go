@@ -92,11 +92,12 @@ func (t *Table) stratum(k Sort) *stratum {
 func (t *Table) drawAlone(r *Risk, count int64) {
 	const plannedStrikes = 1000 // go through the hours of the day, and keep the times exact
 	key := t.key("year.alone", r.Name)
+	isPlanned := r.Planned() // which formats two distributions, and would take longer than a draw
 	for n := int64(0); n < count && !t.stopsDrawing(n); n++ {
 		draws := key.At(0, uint64(r.drawn))
 		r.drawn++
 		var at float64
-		if r.Planned() {
+		if isPlanned {
 			at = float64(r.At)/1e9 + float64(float64(r.drawn%plannedStrikes)*r.Every.Mean()/1e9)
 		}
 		in := t.Draw(r, r.drawn%r.Sources, at, &draws)
