@@ -38,6 +38,9 @@ measure: {to: 20s}
 expect: [fulfilled(users) >= 99%]
 `
 
+// roomy is the design with cores to spare. No health check can then time out by chance, so spof needs no soak test.
+var roomy = strings.Replace(design, "cores: 1", "cores: 16", 1)
+
 // ask returns the answers on the way, and then the whole one.
 func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inquiry.Answer) {
 	share := 0.0
@@ -102,19 +105,19 @@ func decoded(t *testing.T, text string) *experiments.File {
 
 func TestWhatStopsIt(t *testing.T) {
 	tier.Middle(t)
-	interim, whole := ask(t, "spof", design)
+	interim, whole := ask(t, "spof", roomy)
 	if want := []inquiry.Mark{{"db", "stops"}, {"a", "stops"}}; !slices.Equal(whole.Marks, want) || !slices.Equal(interim[0].Marks, want[:1]) || whole.Tone != inquiry.Bad {
 		t.Errorf("the marks are %v, and at first %v", whole.Marks, interim[0].Marks)
 	}
 	checkOutage(t, whole.Findings[0])
-	if _, whole = ask(t, "spof", strings.NewReplacer("b: 0}", "b: 0, c: 0}", "replicas: 1", "replicas: 3").Replace(design)); whole.Marks != nil || whole.Tone != inquiry.Good {
+	if _, whole = ask(t, "spof", strings.NewReplacer("b: 0}", "b: 0, c: 0}", "replicas: 1", "replicas: 3").Replace(roomy)); whole.Marks != nil || whole.Tone != inquiry.Good {
 		t.Errorf("with three replicas: %+v", whole)
 	}
 }
 
 func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
 	tier.Middle(t)
-	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, `no request reaches "db"`) {
+	if _, whole := ask(t, "spof", strings.Replace(roomy, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, `no request reaches "db"`) {
 		t.Errorf("got %+v", whole)
 	}
 }
