@@ -4,6 +4,7 @@ import (
 	"embed"
 	"slices"
 	"strings"
+	"sync"
 
 	"nines/experiments"
 	"nines/experiments/decode"
@@ -166,13 +167,21 @@ func (c Catalog) Shipped(name string) Subject {
 	}}
 }
 
-// lessonYAML returns the YAML tree of a built-in scenario, or nil if it does not parse.
+// lessonTrees has the trees of built-in scenarios by their texts. One search reads each of them several times.
+var lessonTrees sync.Map
+
+// lessonYAML returns the YAML tree of a built-in scenario, or nil if it does not parse. Callers share the
+// tree, and must not change it.
 func (c Catalog) lessonYAML(name string) *document.Node {
 	raw, _ := c.Registry.Open(experiments.Lessons, name)
+	if root, ok := lessonTrees.Load(string(raw)); ok {
+		return root.(*document.Node)
+	}
 	parsed, err := document.Parse(name, raw)
 	if err != nil {
 		return nil
 	}
+	lessonTrees.Store(string(raw), parsed.Root)
 	return parsed.Root
 }
 
