@@ -92,7 +92,9 @@ func (d *Driver) Leak() (leak Leak) {
 	d.p.left = lasting
 	for _, t := range d.p.levelTrends() {
 		found := Leak{System: t.system, Level: t.level.Name, Rising: t.newHigh, UsedUp: t.level.Stuck >= t.level.Limit}
-		if t.mayFill && (!leak.Rising || leak.UsedUp && found.Rising) {
+		// The fault is never repaired, so what is never given back runs out however slowly it is taken.
+		mayFillLater := t.level.Holds == experiments.Endless && t.safe != experiments.Endless
+		if (t.mayFill || mayFillLater) && (!leak.Rising || leak.UsedUp && found.Rising) {
 			leak = found
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // for ever, and keep a thread, a permit or a connection. A Level is such a resource. Levels alone
 // cannot end the wait, for two reasons:
 //
-//   - One that stays flat could still fill within a day, however long it has been watched.
+//   - One that stays flat could still fill, however long it has been watched.
 //   - Each overdue request counts against every level of its system, so the count rises past the limit
 //     without end. It does not tell which of the levels are really full.
 //
@@ -44,22 +44,31 @@ func (p *pairedRun) openLeak() trial.Leak {
 	if leak.System == "" || isFilling || from >= p.now() {
 		return leak
 	}
-	stillHang, tooFew := p.examineCalls(from)
+	calls := p.examineCalls(from)
 	// A journal does not show an operation that is too rare to have come, so the first run takes some time anyway.
 	isTooEarly := p.first == nil && !p.spentShareOf(studyEventsCheap)
 	switch {
-	case stillHang:
+	case calls.rareOnesHang && !leak.UsedUp:
+		leak.Rising = true // its steps are so far apart that it looks flat
 		return leak
-	case tooFew || isTooEarly:
+	case calls.stillHang:
+		return leak
+	case calls.tooFew || isTooEarly:
 		leak.Rising = false // only the count does, past the limit
 		return leak
 	}
 	return trial.Leak{}
 }
 
-// examineCalls looks at the steady state that began at the given time. stillHang: calls hang that may yet
-// fill a level. tooFew: some that could meet the failure are so rare that they may begin to hang later.
-func (p *pairedRun) examineCalls(from sim.Time) (stillHang, tooFew bool) {
+// callEvidence is what the journals show of a steady state.
+type callEvidence struct {
+	stillHang    bool // calls hang that may yet fill a level
+	tooFew       bool // some that could meet the failure are so rare that they may begin to hang later
+	rareOnesHang bool // some of those have hung, and too few have ended since to show that this is over
+}
+
+// examineCalls looks at the steady state that began at the given time.
+func (p *pairedRun) examineCalls(from sim.Time) (e callEvidence) {
 	to := p.now() - (p.now()-from)/hungDivisor
 	exposed := p.exposedSystems()
 	for _, a := range p.run.world.Askings() {
@@ -68,10 +77,12 @@ func (p *pairedRun) examineCalls(from sim.Time) (stillHang, tooFew bool) {
 			continue // whatever these calls can fill was full when the steady state began
 		}
 		machines := max(1, int64(len(p.run.world.System(a.To).Members())))
-		stillHang = stillHang || calls.hungWithin > 0
-		tooFew = tooFew || exposed[a.To] && calls.fewestEnded < callsPerMachine*machines
+		areRare := exposed[a.To] && calls.fewestEnded < callsPerMachine*machines
+		e.stillHang = e.stillHang || calls.hungWithin > 0
+		e.tooFew = e.tooFew || areRare
+		e.rareOnesHang = e.rareOnesHang || areRare && calls.hungBefore+calls.hungWithin > 0
 	}
-	return stillHang, tooFew
+	return e
 }
 
 // exposedSystems returns those that have lost a machine, and those that use them, directly or not.

@@ -1,6 +1,7 @@
 package spof_test
 
 import (
+	"strings"
 	"testing"
 
 	"nines/experiments/internal/verdicts/spof"
@@ -51,6 +52,23 @@ func TestASlowLeakIsNotCutShort(t *testing.T) {
 			_, r := examine(t, spof.Options{}, alone(systems, "open: 5/s"))
 			if l := loss(t, r, "tax.1"); l.Outcome != spof.Stops {
 				t.Errorf("%+v, want a lasting outage", l.Fate)
+			}
+		})
+	}
+}
+
+// These take days to stop all requests, which is beyond the simulation limit.
+func TestALeakThatOutlastsTheRunIsUndecided(t *testing.T) {
+	tier.Middle(t)
+	for name, systems := range map[string]string{
+		"many threads":         hanging + "threads: 5000, calls: {tax: {chance: 0.2%, tcp: false}}}, tax: {kind: service}",
+		"a few calls in a day": hanging + "threads: 20, calls: {tax: {chance: 0.0003%, tcp: false}}}, tax: {kind: service}",
+	} {
+		t.Run(name, func(t *testing.T) {
+			// With this seed, no rare call comes in the second half of the run, so the threads look steady.
+			_, r := examine(t, spof.Options{Seed: 4}, alone(systems, "open: 5/s"))
+			if l := loss(t, r, "tax.1"); l.Outcome != spof.Undecided || !strings.Contains(l.Why, "still filling up") {
+				t.Errorf("%+v, want undecided because of the threads", l.Fate)
 			}
 		})
 	}
