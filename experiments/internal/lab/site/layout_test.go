@@ -111,8 +111,8 @@ func (b *tab) lookEverywhere(name string) {
 	}
 }
 
-// working is true while the page has runs or questions to finish.
-const working = `[...document.querySelectorAll("#stop, #asked .stop")].some((e) => e.checkVisibility())`
+// working is true while the page has runs or questions to finish. A tour puts #stop out of sight, so its word counts.
+const working = `(["Stop", "停止"].includes($("#stop").textContent) || [...document.querySelectorAll("#asked .stop")].some((e) => e.checkVisibility()))`
 
 // switchLanguage waits until the texts have followed. The first switch to Chinese repeats runs and questions.
 func (b *tab) switchLanguage() {
