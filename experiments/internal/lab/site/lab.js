@@ -319,6 +319,7 @@ function useCatalog() {
     runs.discardTexts();
     const followsRequests = player.follows;
     if (state.visit) await adopt({ to }, state.edit);
+    await engine.translate([runs.overview.stops]); // their requests are played back before the survey has new ones
     if (followsRequests) tour.replay();
     sketching.questions.askAgain(sketching.design);
   });
