@@ -143,7 +143,7 @@ func TestMachinesSlidersAndErrors(t *testing.T) {
 	b.wait(`!$(".machine .trouble") && !$("#text").value.includes("pause: store.A1")`)
 	b.unfold("#settings")
 	b.press("#sliders input", kb.ArrowRight)
-	b.wait(`text("#written").includes($("#sliders b").innerText) && document.activeElement === $("#sliders input")`)
+	b.wait(`text("#written").includes($("#sliders b").innerText) && document.activeElement === $("#sliders input") && ` + idle)
 
 	b.press("#seed", strings.Repeat("9", 25), kb.Enter)
 	b.wait(`text("#notice-text").includes("is not a seed") && $("#seed").value === "1"`)
