@@ -86,7 +86,9 @@ func (c *core) Step(m nodes.Message) bool {
 
 func (c *core) step(m *pb.Message) {
 	defer c.haltOnAssertion()
-	if len(m.Entries) > 0 || m.Snapshot != nil {
+	// A slow follower gets the same megabyte many times. The library does not read it again.
+	isStale := m.GetType() == pb.MsgApp && m.GetIndex() < c.status().Commit
+	if len(m.Entries) > 0 && !isStale || m.Snapshot != nil {
 		m = proto.CloneOf(m) // the library keeps these, and machines must not share memory
 	}
 	// The library refuses replies from removed servers, and proposals that it cannot take.
