@@ -4,13 +4,13 @@ import (
 	"embed"
 	"slices"
 	"strings"
-	"sync"
 
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
 	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/scenarios/trees"
 	"nines/nodes"
 	"nines/sim/dist"
 )
@@ -167,22 +167,15 @@ func (c Catalog) Shipped(name string) Subject {
 	}}
 }
 
-// lessonTrees has the trees of built-in scenarios by their texts. One search reads each of them several times.
-var lessonTrees sync.Map
-
 // lessonYAML returns the YAML tree of a built-in scenario, or nil if it does not parse. Callers share the
 // tree, and must not change it.
 func (c Catalog) lessonYAML(name string) *document.Node {
 	raw, _ := c.Registry.Open(experiments.Lessons, name)
-	if root, ok := lessonTrees.Load(string(raw)); ok {
-		return root.(*document.Node)
-	}
-	parsed, err := document.Parse(name, raw)
+	root, err := trees.Shipped(name, raw)
 	if err != nil {
 		return nil
 	}
-	lessonTrees.Store(string(raw), parsed.Root)
-	return parsed.Root
+	return root
 }
 
 // firstSentence returns the text up to its first full stop, colon or semicolon.

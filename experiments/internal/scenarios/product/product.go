@@ -5,10 +5,10 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/trees"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -88,7 +88,11 @@ func Find(reg *experiments.Registry, name string) *Product {
 	if kind == nil {
 		return nil
 	}
-	r, root := new(document.Reader), parse(name, raw)
+	root, err := trees.Shipped(name+".yaml", raw)
+	if err != nil {
+		panic("product: " + err.Error())
+	}
+	r := new(document.Reader)
 	tree := document.NewMap(slices.Concat([]document.Entry{document.NewEntry("kind", &document.Node{Kind: document.Text, Text: kind.Kind, Pos: root.Pos})}, root.Entries)...)
 	p := Read(r, reg, name, tree)
 	if p == nil {
@@ -96,22 +100,6 @@ func Find(reg *experiments.Registry, name string) *Product {
 	}
 	p.Text = string(raw)
 	return p
-}
-
-// parsed has the trees of shipped files by their names and texts. To parse them is most of the time that decoding a small scenario takes.
-var parsed sync.Map
-
-func parse(name string, raw []byte) *document.Node {
-	key := [2]string{name, string(raw)}
-	if root, ok := parsed.Load(key); ok {
-		return root.(*document.Node)
-	}
-	doc, err := document.Parse(name+".yaml", raw)
-	if err != nil {
-		panic("product: " + err.Error())
-	}
-	parsed.Store(key, doc.Root)
-	return doc.Root
 }
 
 // Read reads the definition of a product. It returns nil if it has reported an error.
