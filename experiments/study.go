@@ -77,6 +77,13 @@ type Axis struct {
 	Path   string   // dotted: faults.cut.for
 	Values []string // as they were written, in order
 
+	// Label says in words what is varied, as it would stand inside a sentence: "partition length",
+	// "MTTF". It has no unit, and differs from those of the study's other axes unless they
+	// advance in lockstep.
+	Label string
+	// Variants are those that have the axis; nil: all. At the points of the others, its Setting has no Text.
+	Variants []string
+
 	// Means has the mean of each value if some are distributions, and else is nil.
 	Means   []float64
 	OfTimes bool // the means are nanoseconds
