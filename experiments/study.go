@@ -119,7 +119,7 @@ func (s Setting) String() string { return s.Path + "=" + s.Text }
 // Point is one variant with one value of each axis.
 type Point struct {
 	Variant     string    // empty if the study has none
-	Coordinates []Setting // one for each axis; none where the values of the file stand
+	Coordinates []Setting // one for each axis of the study, without Text if the variant lacks it; none where the values of the file stand
 	Scenario    *Scenario
 }
 
@@ -130,7 +130,9 @@ func (p Point) String() string {
 		parts = append(parts, p.Variant)
 	}
 	for _, c := range p.Coordinates {
-		parts = append(parts, c.String())
+		if c.Text != "" {
+			parts = append(parts, c.String())
+		}
 	}
 	return strings.Join(parts, ", ")
 }

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/scenarios/axes"
 )
 
 // note notes the default of a key that was not written, so that it can be
@@ -105,7 +106,7 @@ func reachedInto(tree *document.Node, entry document.Entry) bool {
 	if entry.Value.Kind == document.Map {
 		return false
 	}
-	paths := keys(at(tree, "study.axes"))
+	paths := keys(document.NewMap(axes.Written(tree)...))
 	variants := at(tree, "study.variants")
 	for _, name := range keys(variants) {
 		paths = append(paths, keys(variants.Get(name))...)

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 )
 
 // Design returns one variant of a file, with changes, as a file of its own that expects the
@@ -18,7 +19,7 @@ func Design(f *experiments.File, variant string, changes []document.Entry, goals
 	})...)
 	d.readProducts(tree)
 	if own := at(f.Written, "study.variants").Get(variant); own != nil {
-		tree = d.overlay(tree, own.Entries...)
+		tree = d.overlay(tree, axes.Changes(own)...)
 	}
 	for _, change := range changes {
 		d.changeable(change.Key, "a design")

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -30,7 +31,7 @@ func Respell(tree *document.Node, reg *experiments.Registry, changes ...document
 // Where a file names keys and measures, outside of the parts that are run. * is each entry or item.
 var (
 	changesAt  = []string{"study.variants.*", "mutant.*", "challenge.trials.*"}
-	choicesAt  = []string{"study.axes", "study.skip.*", "study.only.*", "challenge.may"} // paths, each with values
+	choicesAt  = []string{"study.axes", "study.variants.*.axes", "study.skip.*", "study.only.*", "challenge.may"} // paths, each with values
 	pathsAt    = []string{"study.lockstep.*", "figures.*.x", "figures.*.by", "figures.*.along", "challenge.may"}
 	formulasAt = []string{"reference.*.formula", "reference.*.*.formula", "reference.*.tolerance", "reference.*.*.tolerance"}
 	measuresAt = []string{"measure.report", "study.primary", "expect.*", "reference.*.measure", "reference.*.*.measure", "figures.*.x", "figures.*.y", "challenge.goal.*"}
@@ -43,9 +44,9 @@ func (d *decoder) fileSpeller(tree *document.Node, settings ...document.Entry) *
 		changes = append(changes, n.Entries...)
 		return n
 	})
-	for _, path := range keys(at(tree, "study.axes")) {
-		for _, value := range at(tree, "study.axes").Get(path).Items {
-			changes = append(changes, document.NewEntry(path, value))
+	for _, axis := range axes.Written(tree) {
+		for _, value := range axis.Value.Items {
+			changes = append(changes, document.NewEntry(axis.Key.Text, value))
 		}
 	}
 	return d.speller(tree, changes...)

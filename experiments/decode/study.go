@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 )
@@ -27,7 +28,7 @@ type draft struct {
 // Params returns the keys under study.
 func (s *draft) Params() []param.Param {
 	return []param.Param{
-		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "alternatives to compare, each a named set of changes to the scenario: {b: {faults.cut.for: 0s}}"},
+		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "alternatives to compare, each a named set of changes to the scenario: {b: {faults.cut.for: 0s}}. A variant may have `axes` of its own"},
 		{Name: "axes", Value: param.Node(&s.axes, "map"), Doc: "the parameters to sweep, each a key path with a list of values: {faults.cut.for: [0s, 20s]}"},
 		{Name: "replications", Value: param.Node(&s.replications, "whole number").As(param.FormNumber), Doc: "the number of runs for each configuration, each with different random draws; default: " + fmt.Sprint(replicationsDefault) + ", or 1 with `run: steady`"},
 		{Name: "seed", Value: param.Node(&s.seed, "whole number").As(param.FormNumber), Doc: "the random seed for nines run and nines sweep, unless --seed is given; default: 1"},
@@ -83,7 +84,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	case d.Err() == nil:
 		f.Points = d.points(tree, s)
 	default: // the axes may lead nowhere too
-		d.overlay(tree, s.grid.first()...)
+		d.probe(tree, &s.grid)
 	}
 	for i := range f.Study.Axes {
 		d.means(&f.Study.Axes[i])
@@ -110,7 +111,7 @@ func (d *decoder) study(f *experiments.File, n *document.Node, steady bool) *dra
 		f.Study.Seed = document.Read(d.Reader.Reader, s.seed, "a seed", parseSeed)
 	}
 	f.Study.Bootstrap = d.OneOf(s.intervals, "usual", "bootstrap") == "bootstrap"
-	s.variants = d.Named(s.chosen)
+	s.variants = slices.Clone(d.Named(s.chosen))
 	if len(s.variants) > variantsMax {
 		d.Errorf(s.chosen, "%d variants are too many: at most %d", len(s.variants), variantsMax)
 		s.variants = s.variants[:variantsMax]
@@ -134,10 +135,22 @@ func (d *decoder) changed(tree *document.Node, v document.Entry, s *draft) *expe
 	d.Scope = "variant " + strconv.Quote(v.Key.Text)
 	defer func() { d.Scope = "" }()
 	d.Map(v.Value)
+	var changes []document.Entry
 	for _, entry := range v.Value.Entries {
+		if meansAxes(entry) {
+			d.Report(entry.Key, "a variant's own axes stand under the key axes", "write "+v.Key.Text+": {axes: {faults.cut.for: [0s, 20s]}}")
+			continue
+		}
 		d.changeable(entry.Key, "a variant")
+		changes = append(changes, entry)
 	}
-	return d.variant(v.Key.Text, d.overlay(tree, v.Value.Entries...), s.of(v.Key.Text))
+	return d.variant(v.Key.Text, d.overlay(tree, changes...), s.of(v.Key.Text))
+}
+
+// meansAxes tells whether an entry of a variant is a slip for its axes: study.axes, axis, or axes.PATH.
+func meansAxes(e document.Entry) bool {
+	first, _, _ := strings.Cut(strings.TrimPrefix(e.Key.Text, "study."), ".")
+	return first == axes.Key || first == "axis" || e.Key.Text == "study" && e.Value.Get(axes.Key) != nil
 }
 
 // changeable reports a path to what variants and axes cannot change.
@@ -172,11 +185,7 @@ const wrongPointsMax = 100
 
 // points reads each variant at each point of the grid.
 func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Point) {
-	variants := s.variants
-	if len(variants) == 0 {
-		variants = []document.Entry{document.NewEntry("", document.NewMap())}
-	}
-	chosen := s.grid.points(variants)
+	chosen := s.grid.points()
 	if d.scopes = len(chosen); d.scopes == 0 {
 		d.Errorf(s.grid.node, "no configuration is left: all are excluded")
 	}
@@ -187,10 +196,10 @@ func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Po
 	defer func() { d.Scope = "" }()
 	wrong := 0
 	for _, at := range chosen {
-		p := experiments.Point{Variant: at.variant.Key.Text, Coordinates: s.grid.coordinates(at.cell)}
+		p := experiments.Point{Variant: at.variant.Key.Text, Coordinates: s.grid.coordinates(at)}
 		d.Scope = "configuration " + p.String()
 		d.pointScopes = append(d.pointScopes, d.Scope)
-		changed := d.overlay(tree, slices.Concat(at.variant.Value.Entries, s.grid.entries(at.cell))...)
+		changed := d.overlay(tree, at.changes()...)
 		p.Scenario = d.variant(p.Variant, changed, s.of(p.Variant))
 		points = append(points, p)
 		if d.Err() != nil {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -57,8 +58,9 @@ type Point struct {
 // Coordinates are the values of a point by the paths of their axes.
 type Coordinates map[string]string
 
-// NewCoordinates returns the values of a point; nil if it has none.
+// NewCoordinates returns the values of a point; nil if it has none. An axis that its variant lacks is left out.
 func NewCoordinates(settings []experiments.Setting) Coordinates {
+	settings = axes.Applied(settings)
 	if len(settings) == 0 {
 		return nil
 	}

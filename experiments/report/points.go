@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/run"
 	"nines/sim/words"
 
@@ -31,7 +32,7 @@ func ShortPath(path string) string {
 // are in brackets, because a sentence may list several points.
 func short(v *run.Variant) string {
 	var parts []string
-	for _, c := range v.Coordinates {
+	for _, c := range axes.Applied(v.Coordinates) {
 		parts = append(parts, ShortPath(c.Path)+"="+c.Text)
 	}
 	name, text := v.Scenario.Name, strings.Join(parts, ", ")
