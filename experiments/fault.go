@@ -109,12 +109,12 @@ func (f *Fault) Node() *document.Node {
 // often.
 func (s *Schedule) Keys() []param.Param {
 	return append([]param.Param{
-		{Name: "at", Value: param.Duration((*time.Duration)(&s.At)), Doc: "when the fault occurs; with `life`: when the first time to failure starts counting; default with `every`: a random time"},
-		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long the fault lasts; default: to the end of the run; 0s: the fault is disabled"},
-		{Name: "every", Value: param.Times(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
-		{Name: "life", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
-		{Name: "repair", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.Times(&s.Mend), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
-		{Name: "until", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "no new occurrence starts after this time"},
+		{Name: "at", Label: "%s start", Value: param.Duration((*time.Duration)(&s.At)), Doc: "when the fault occurs; with `life`: when the first time to failure starts counting; default with `every`: a random time"},
+		{Name: "for", Label: "%s length", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long the fault lasts; default: to the end of the run; 0s: the fault is disabled"},
+		{Name: "every", Label: "%s period", Value: param.Times(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
+		{Name: "life", Label: "MTTF", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
+		{Name: "repair", Label: "repair time", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.Times(&s.Mend), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
+		{Name: "until", Label: "last %s start", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "no new occurrence starts after this time"},
 	}, s.related()...)
 }
 

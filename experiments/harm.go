@@ -16,6 +16,8 @@ type FaultKind struct {
 	// a Breaks, or both.
 	New func() param.Grouped
 
+	Labels FaultLabels
+
 	// What it is aimed at: machines, unless Groups or Path is set. Those that are a
 	// Breaks can be aimed at components of systems, too.
 	Groups bool // a list of groups of machines, and of the clients at their sites
@@ -39,6 +41,14 @@ type FaultKind struct {
 	Downs   bool // a machine that it hits counts as failed: it owes nobody an answer
 	Gradual bool // its harm grows for as long as it lasts, at first unseen
 	Instant bool // it strikes and is over: what it did cannot be undone by an end
+}
+
+// FaultLabels are the words from which the axes of a study of a fault get their labels. In the
+// Label of one of the fault's parameters, %s stands for the Occurrence.
+type FaultLabels struct {
+	Occurrence string // as in "partition length" and "time between partitions"; default: "fault"
+	Target     string // of the key that names the kind: "crashed machines"; default: "%s target"
+	Failure    bool   // something breaks and is repaired, so it has an "MTTF" and a "repair time"
 }
 
 // Strikes is what a fault does to machines.
@@ -80,7 +90,7 @@ type Repair struct {
 // Params returns the parameters of a repair.
 func (r *Repair) Params() []param.Param {
 	return []param.Param{
-		{Name: "time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
+		{Name: "time", Label: "repair time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
 		{Name: "discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
 				"tolerates m failed disks, serial repair makes data loss about m! times as likely if repair times are exponential. With a fixed repair time, it makes little difference"},

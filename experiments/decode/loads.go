@@ -65,7 +65,7 @@ func (g *loading) Params() []param.Param {
 		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
 		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if it isolates one group and they call a service behind DNS or on shared nodes"},
 		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site, and do not fail over, even within it; false: they fail over to any other machine"},
-		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
+		{Name: "open", Label: "arrival rate", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
 		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},
 		{Name: "script", Value: param.Custom("list", g.script), Doc: "a list of operations, sent one after another; see `script`"},
 		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},

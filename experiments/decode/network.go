@@ -108,9 +108,9 @@ type regions struct {
 func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param {
 	t := s.Topology
 	return append([]param.Param{
-		{Name: "default", Value: param.Custom("link", func(n *document.Node) { t.Default = d.link("links.default", n) }), Default: usualLatency, Doc: "all links that are not set otherwise"},
-		{Name: "local", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as `links.default`"},
-		{Name: "internet", Value: param.Custom("link", func(n *document.Node) { r.internet = new(d.link("links.internet", n)) }),
+		{Name: "default", Label: "link", Value: param.Custom("link", func(n *document.Node) { t.Default = d.link("links.default", n) }), Default: usualLatency, Doc: "all links that are not set otherwise"},
+		{Name: "local", Label: "local link", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as `links.default`"},
+		{Name: "internet", Label: "internet link", Value: param.Custom("link", func(n *document.Node) { r.internet = new(d.link("links.internet", n)) }),
 			Doc: "links between the sites and anything that has no site: workloads without `at`, and controllers outside the cluster; default: the same as `links.default`"},
 		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "takes the round-trip times between sites from a built-in table of cloud regions"},
 		{Name: "regions", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},

@@ -89,6 +89,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	for i := range f.Study.Axes {
 		d.means(&f.Study.Axes[i])
 	}
+	d.labelAxes(f, &s.grid)
 	d.size(f, s)
 	f.Figures = d.figures()
 	d.mutants(f, tree, top.mutant, s)

@@ -49,6 +49,7 @@ type damage struct {
 func damages(name, doc string, fault func(sectors int64) disk.Fault) *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: name, Doc: doc, Instant: true, New: func() param.Grouped { return &damage{fault: fault} },
+		Labels:  experiments.FaultLabels{Occurrence: "sector error", Target: "damaged disks"},
 		Example: "{" + name + ": random(1, store), sectors: 3, at: 10s}",
 	}
 }
@@ -91,6 +92,7 @@ type ailment struct {
 func ails(name, doc string, condition func(*ailment) disk.Condition, params ...string) *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: name, Doc: doc, New: func() param.Grouped { return &ailment{name: name, condition: condition, params: params} },
+		Labels:  experiments.FaultLabels{Occurrence: "disk fault", Target: "faulty disks", Failure: name == "dead-disk"},
 		Example: "{" + name + ": random(1, store), at: 10s, for: 5s}",
 	}
 }
@@ -101,7 +103,7 @@ func (a *ailment) Params() (own []param.Param) {
 		written = "how many bytes must have been written to the disk in the run before it is worn out; 0B: it is worn out at once"
 	}
 	all := []param.Param{
-		{Name: "factor", Value: param.Number(&a.factor, 1e-3, 1e6), Default: "10", Doc: "how many times longer an access takes"},
+		{Name: "factor", Label: "disk slowdown factor", Value: param.Number(&a.factor, 1e-3, 1e6), Default: "10", Doc: "how many times longer an access takes"},
 		{Name: "after", Value: param.Size(&a.after), Default: "0B", Doc: written},
 		{Name: "share", Value: param.Share(&a.share), Default: "1%", Doc: "share of writes that are affected, chosen at random"},
 	}

@@ -24,7 +24,8 @@ func partitions() []*experiments.FaultKind {
 	shape := func(name string, s network.Shape, least, most int64, example, doc string) *experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
-			Cuts: s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
+			Labels: experiments.FaultLabels{Occurrence: "partition", Target: "partitioned machines"},
+			Cuts:   s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
 			Target: "a list of groups, each a selector of machines or a workload; if a group is a site, the clients there belong to it",
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
@@ -123,6 +124,7 @@ func degrade() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "degrade", Groups: true, Passable: true, Least: 2, Most: 2, Rest: true,
 		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, its links to all other machines and to workloads that have a site are degraded",
+		Labels:  experiments.FaultLabels{Occurrence: "degradation", Target: "degraded links"},
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
 		Doc:     "The links between the groups become slow or unreliable, in both directions. The parameters say how. This is a grey failure: the network is degraded without being down.",
 		New:     func() param.Grouped { return new(degradation) },
@@ -183,6 +185,7 @@ func deadPath() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "dead-path", Path: true,
 		Target:  "the name of a path between sites, as defined under the scenario's key `links`",
+		Labels:  experiments.FaultLabels{Occurrence: "path outage", Target: "failed path", Failure: true},
 		Example: "{dead-path: north, at: 10s, for: 20s}",
 		Doc: "A path between sites, such as a cable or a switch, stops working. Messages on it are lost. After some " +
 			"time, messages take the next path that works. The key `links.reroute` sets this time.",

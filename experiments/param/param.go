@@ -15,6 +15,11 @@ type Param struct {
 	Doc     string // meaning, unit and consequence, in a sentence
 	Needed  bool   // a map without it is wrong
 
+	// Label is the display name, for the axis of a figure: a short noun phrase as it would stand
+	// inside a sentence, without a unit, such as "write quorum". In it, %s stands for the label of
+	// the map that has the key. Default: that label, then Name with blanks for hyphens.
+	Label string
+
 	// Synonyms may be written instead of Name; see SynonymsIn. Without any, Places that are
 	// called machines and replicas stand for each other, and machines stands for brokers.
 	Synonyms []Synonym

@@ -55,7 +55,7 @@ func (c *Policies) Params() []param.Param {
 				"`timeout`, `retry`, `breaker` and `bulkhead`. Nothing is hedged while the breaker is open or half-open; default: none"},
 		{Name: "budget", Value: param.MaybeGroup(&c.budget, "ratio"), Doc: "a retry budget, which limits the total of a machine's retries and hedged requests; default: no limit",
 			Idle: param.Unless(func() bool { return c.hedge != nil || c.retry == nil || c.retry.times > 0 }, noRetries)},
-		{Name: "breaker", Value: param.MaybeGroup(&c.breaker, "preset"), Doc: "a circuit breaker on each calling machine: after too many failures it refuses all attempts for a while; default: none"},
+		{Name: "breaker", Label: "circuit breaker", Value: param.MaybeGroup(&c.breaker, "preset"), Doc: "a circuit breaker on each calling machine: after too many failures it refuses all attempts for a while; default: none"},
 		{Name: "retry-refused", Value: param.Bool(&c.retryRefused), Doc: "true: an attempt that the breaker refused may be retried; default: a refusal fails the call",
 			Idle: param.Unless(func() bool { return c.retry == nil || c.retry.times > 0 }, noRetries)},
 		{Name: "bulkhead", Value: param.MaybeGroup(&c.bulkhead, "permits"), Doc: "limits how many calls of a machine are in progress at the same time; default: no limit"},
@@ -291,10 +291,10 @@ const (
 
 func (b *breakers) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "preset", Value: param.Choice(&b.gobreaker, "resilience4j gobreaker", false, true), Default: "resilience4j",
+		{Name: "preset", Label: "circuit breaker", Value: param.Choice(&b.gobreaker, "resilience4j gobreaker", false, true), Default: "resilience4j",
 			Doc: "resilience4j: opens when the share of failed or slow calls reaches a threshold; gobreaker: opens after a " +
 				"number of failures in a row. The other keys override individual values of the preset"},
-		{Name: "wait", Value: param.Duration(&b.wait, 1, param.Day), Doc: "how long the open breaker refuses all calls; default: 60s"},
+		{Name: "wait", Label: "breaker open time", Value: param.Duration(&b.wait, 1, param.Day), Doc: "how long the open breaker refuses all calls; default: 60s"},
 		{Name: "probes", Value: param.Int(&b.probes, 1, windowMax), Doc: "how many probe calls the half-open breaker lets through after `wait`, to see whether they succeed; default: 10 for resilience4j, 1 for gobreaker"},
 	}, append(b.ofResilience4j(), b.ofGobreaker()...)...)
 }

@@ -18,7 +18,8 @@ import (
 // Faults returns those that only a file system has.
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
-		Name: "decommission", Target: "DataNodes of an hdfs", Example: "{decommission: A1, at: 10s, for: 20s}", New: func() param.Grouped { return decommission{} },
+		Name: "decommission", Target: "DataNodes of an hdfs", Labels: experiments.FaultLabels{Occurrence: "decommission", Target: "retired DataNodes"},
+		Example: "{decommission: A1, at: 10s, for: 20s}", New: func() param.Grouped { return decommission{} },
 		Doc: "Decommissions DataNodes of an `hdfs` system: they receive no new blocks, and their blocks are copied " +
 			"to other DataNodes. The event `decommissioned` marks when a DataNode can safely be switched off. " +
 			"The DataNodes keep running, and return to service when the fault ends.",

@@ -15,8 +15,9 @@ const deleteName = "delete"
 // Faults returns those that only a store with a primary has.
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
-		Name: deleteName, Instant: true, Target: "a system of kind primary", Example: "{delete: store, share: 30%, at: 10s}",
-		New: func() param.Grouped { return new(deletion) },
+		Name: deleteName, Instant: true, Target: "a system of kind primary", Labels: experiments.FaultLabels{Occurrence: "deletion"},
+		Example: "{delete: store, share: 30%, at: 10s}",
+		New:     func() param.Grouped { return new(deletion) },
 		Doc: "Data is deleted by mistake. The primary executes the deletion, and replicates it to all standbys. Only a backup " +
 			"(`archive`) or a delayed replica (`delayed`) can bring the data back. The fault does nothing if there is no primary at that time.",
 	}}

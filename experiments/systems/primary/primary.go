@@ -129,8 +129,8 @@ func (o *options) replicationParams() []param.Param {
 
 func (o *options) failoverParams() []param.Param {
 	return []param.Param{
-		{Name: "heartbeat", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
-		{Name: "detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "the failure detector: how a standby decides " +
+		{Name: "heartbeat", Label: "heartbeat interval", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
+		{Name: "detector", Label: "failure detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "the failure detector: how a standby decides " +
 			"that the primary has failed"},
 		{Name: "failover", Value: param.Bool(&o.failover), Default: "true", Doc: "whether a standby is promoted automatically when the " +
 			"primary seems to have failed. With `false`, standbys still suspect the primary but none is promoted, and the primary serves again after " +
@@ -254,11 +254,11 @@ type detector struct {
 
 func (d *detector) Params() []param.Param {
 	return []param.Param{
-		{Name: "kind", Value: param.Word(&d.kind, "fixed", "nfd-s", "phi"), Default: "fixed",
+		{Name: "kind", Label: "failure detector", Value: param.Word(&d.kind, "fixed", "nfd-s", "phi"), Default: "fixed",
 			Doc: "the failure detection algorithm; `fixed`: a timeout after the last heartbeat arrived; `nfd-s`: a timeout after each " +
 				"heartbeat was due (Chen), which needs synchronized clocks; `phi`: the phi accrual detector (Hayashibara), which learns the usual time " +
 				"between heartbeats"},
-		{Name: "timeout", Value: param.Duration(&d.timeout, time.Millisecond, param.Day), Idle: d.overridden,
+		{Name: "timeout", Label: "detector timeout", Value: param.Duration(&d.timeout, time.Millisecond, param.Day), Idle: d.overridden,
 			Doc: "how long a standby waits for a heartbeat before it suspects the primary; default: four heartbeat intervals. `fixed` " +
 				"counts from the arrival of the last heartbeat; `nfd-s` counts from the time when it was sent; `phi` adds an allowance for jitter"},
 		{Name: "since", Value: param.Choice(&d.since, "heartbeat message miss", protocol.SinceHeartbeat, protocol.SinceMessage, protocol.SinceMiss), Idle: d.only("fixed"),

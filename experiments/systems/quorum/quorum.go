@@ -69,10 +69,10 @@ func (o *options) Params() []param.Param {
 		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "the replication factor for each site, such as `{east: 3, west: 3}`; use it instead of `copies`"},
 		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Idle: o.withoutChoice, Doc: "virtual nodes: how many positions each " +
 			"replica has on the hash ring; more tokens spread the keys more evenly"},
-		{Name: "read", Value: levelParam(&o.read, levelNames), Default: "quorum",
+		{Name: "read", Label: "read quorum", Value: levelParam(&o.read, levelNames), Default: "quorum",
 			Doc: "how many replicas a read waits for (R), unless the caller sets `read-level`; `quorum`: a majority; `local-one`: one at " +
 				"the coordinator's site; `local-quorum`: a majority at the coordinator's site; `each-quorum`: a majority at each site"},
-		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "how many replicas a write waits for (W), " +
+		{Name: "write", Label: "write quorum", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "how many replicas a write waits for (W), " +
 			"unless the caller sets `write-level`; the levels are those of `read`, plus `any`, for which a stored hint is enough"},
 		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator", Idle: o.alone,
 			Doc: "where writes for an unreachable replica are kept until it returns (hinted handoff); `coordinator`: on the coordinator, " +

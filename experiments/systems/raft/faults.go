@@ -17,7 +17,8 @@ import (
 // schedules and selectors, and so that measures can speak of the time during them.
 func Faults() []*experiments.FaultKind {
 	kind := func(name, example, doc string, a param.Grouped) *experiments.FaultKind {
-		return &experiments.FaultKind{Name: name, Doc: doc, Example: example, Target: "machines of a consensus group", New: func() param.Grouped { return a }}
+		return &experiments.FaultKind{Name: name, Doc: doc, Example: example, Target: "machines of a consensus group", New: func() param.Grouped { return a },
+			Labels: experiments.FaultLabels{Occurrence: "membership change", Target: "changed members"}}
 	}
 	return []*experiments.FaultKind{
 		kind("join", "{join: B1, at: 10s}",

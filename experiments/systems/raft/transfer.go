@@ -13,7 +13,8 @@ import (
 
 func transferKind() *experiments.FaultKind {
 	return &experiments.FaultKind{
-		Name: "transfer", Example: "{transfer: B, at: 10s, for: 1s}", Target: "machines of a consensus group, or of a store with a primary",
+		Name: "transfer", Labels: experiments.FaultLabels{Occurrence: "leader transfer", Target: "new leader"},
+		Example: "{transfer: B, at: 10s, for: 1s}", Target: "machines of a consensus group, or of a store with a primary",
 		Doc: "The leader transfers its leadership to one of the target machines. While the fault lasts, any later leader outside the " +
 			"targets does the same. In a system of kind `primary` this is a planned switchover, which loses no acknowledged write; target the system " +
 			"or its leader to switch over to any standby. If the target is a site with members of a consensus group, the fault applies only to " +

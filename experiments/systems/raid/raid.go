@@ -71,7 +71,7 @@ type options struct {
 func (o *options) Params() []param.Param {
 	ofBytes := param.Unless(func() bool { return !o.counters }, "fidelity is counters, which stores no bytes")
 	return []param.Param{
-		{Name: "level", Value: param.Choice(&o.Level, "0 1 3 4 5 6 10 rs", raid.Level0, raid.Level1, raid.Level3, raid.Level4, raid.Level5, raid.Level6, raid.Level10, raid.ReedSolomon), Default: "5",
+		{Name: "level", Label: "RAID level", Value: param.Choice(&o.Level, "0 1 3 4 5 6 10 rs", raid.Level0, raid.Level1, raid.Level3, raid.Level4, raid.Level5, raid.Level6, raid.Level10, raid.ReedSolomon), Default: "5",
 			Doc: "the RAID level. 0: striping; 1: every disk is a full mirror; 3: each block is split across " +
 				"all data disks, with a dedicated parity disk; 4: block-level striping with a dedicated parity disk; 5: " +
 				"rotating parity; 6: double parity (P and Q); 10: striped mirrors; rs: Reed–Solomon"},

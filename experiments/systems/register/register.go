@@ -60,8 +60,8 @@ func (o *options) Params() []param.Param {
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but hold no data, by site; if there are any, only these serve clients"},
 		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N); default: all"},
-		{Name: "read", Value: param.Int(&o.read, 1), Doc: "replicas a read waits for (R); default: a majority for abd, 1 for lww"},
-		{Name: "write", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd, 1 for lww"},
+		{Name: "read", Label: "read quorum", Value: param.Int(&o.read, 1), Doc: "replicas a read waits for (R); default: a majority for abd, 1 for lww"},
+		{Name: "write", Label: "write quorum", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd, 1 for lww"},
 		{Name: "repair", Value: param.Maybe(&o.repair, func(into *protocol.Repair) param.Value {
 			return param.Choice(into, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking)
 		}), Doc: "what a read does about stale replicas; `off`: nothing; `async`: it sends them the newest version; `blocking`: it also " +

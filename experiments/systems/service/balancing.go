@@ -67,7 +67,7 @@ func (o *options) balancingParams() []param.Param {
 			Doc: "the load balancing algorithm; two-choices: pick two machines at random, and use the one with fewer requests in progress; " +
 				"two-choices-with-replacement: the same, but one machine may be picked twice"},
 		{Name: "choices", Value: param.Int(&o.choices, 2, 16), Default: "2", Doc: "number of machines that the `two-choices` algorithms pick at random and compare"},
-		{Name: "check", Value: param.OrOff(param.MaybeGroup(&o.check, "interval")), Doc: "active health checks, with which the load balancer takes machines out of rotation and puts them back; default: none"},
+		{Name: "check", Label: "health check", Value: param.OrOff(param.MaybeGroup(&o.check, "interval")), Doc: "active health checks, with which the load balancer takes machines out of rotation and puts them back; default: none"},
 		{Name: "eject", Value: param.OrOff(param.MaybeGroup(&o.eject, "errors")), Doc: "passive health checks (outlier detection): the load balancer temporarily ejects machines that return errors, refuse requests or do not respond; default: no ejection"},
 		{Name: "forward", Value: param.OrOff(param.MaybeGroup(&o.forward, "timeout")),
 			Doc: "the load balancer's own timeouts and retries. When they are exhausted, the balancer returns an error, and the caller does not try another balancer. " +
@@ -144,7 +144,7 @@ func (c *check) Params() []param.Param {
 			Doc: "true: the balancer notices late that a probe has timed out, as HAProxy 2.6 does. " +
 				"The effective timeout is the shorter of `interval` and `forward.connect-timeout`, minus a random time of up to `interval` / `machines`, but never less than `timeout`; " +
 				"default: false"},
-		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "number of consecutive failed probes after which a machine is taken out of rotation; one that fails its very first probe is taken out at once"},
+		{Name: "fall", Label: "failed probes", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "number of consecutive failed probes after which a machine is taken out of rotation; one that fails its very first probe is taken out at once"},
 		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: c.errorsAreAlike,
 			Doc: "true: a single error response to a probe, such as a 503, takes the machine out of rotation. `fall` then counts only timeouts and refused connections; default: false"},
 		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "number of consecutive successful probes after which a machine is put back into rotation"},

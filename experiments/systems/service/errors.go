@@ -13,6 +13,7 @@ import (
 func errorsFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "errors", New: func() param.Grouped { return new(failing) }, Target: "machines of a service, such as web.1",
+		Labels:  experiments.FaultLabels{Occurrence: "error burst", Target: "failing machines"},
 		Example: "{errors: web, share: 30%, at: 10s, for: 30s}",
 		Doc: "Makes machines of a service return errors such as HTTP 500, as after a bad configuration change. A request that fails this way makes no downstream calls. " +
 			"Health checks notice the fault only with `probe: deep` (a check that fails when requests do), and a restart does not fix it.",

@@ -18,10 +18,12 @@ import (
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{
 		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with `deploy` or `autoscale`, which runs as Kubernetes pods",
+			Labels:  experiments.FaultLabels{Occurrence: "release", Target: "released service"},
 			Example: "{release: web, errors: 20%, at: 10s, for: 10m}",
 			Doc: "Rolls out a new version of a service. The version is healthy unless a parameter gives it a defect. " +
 				"When the fault ends, a defective version is rolled back, as if by an operator, in a second rollout. A healthy version stays."},
 		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a service with `deploy` (a Kubernetes Deployment), a node pool or some of their machines, such as web, web.A or rolling(web)",
+			Labels:  experiments.FaultLabels{Occurrence: "maintenance", Target: "drained machines"},
 			Example: "{maintenance: web, at: 10s, for: 10m}",
 			Doc: "Drains all target machines at the same time, like kubectl drain. " +
 				"Their pods are evicted as fast as the pod disruption budget allows, and replaced on other machines. " +

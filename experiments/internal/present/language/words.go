@@ -18,6 +18,10 @@ const aliases = "alias"
 // Label translates what a lesson calls one of its variants, loads or faults.
 func (l Language) Label(english string) string { return l.Part(aliases, english) }
 
+// Axis translates the label of an axis of a study. These labels have a section of their own, because
+// many are single words that may also be a user's names.
+func (l Language) Axis(label string) string { return l.Part("axis", label) }
+
 // Part translates a fragment using one section of the catalog. The section supplies the context:
 // "failed" has different translations for a request and for an expectation. A fragment without a
 // translation is returned unchanged.
