@@ -19,13 +19,13 @@ type connections struct {
 
 func (c *connections) Params() []param.Param {
 	return []param.Param{
-		{Name: "max", Value: param.Int(&c.Max, 1, 1_000_000),
+		{Name: "max", Label: "connection limit", Value: param.Int(&c.Max, 1, 1_000_000),
 			Doc: "the most connections that a machine accepts, including idle ones, like PostgreSQL's max_connections; further connections " +
 				"are refused. A request without a pool holds its own connection until the response; default: no limit"},
-		{Name: "active", Value: param.Int(&c.Active, 1, 1_000_000), Idle: param.Unless(func() bool { return c.queried }, "no call to the system sets `query`"),
+		{Name: "active", Label: "active query limit", Value: param.Int(&c.Active, 1, 1_000_000), Idle: param.Unless(func() bool { return c.queried }, "no call to the system sets `query`"),
 			Doc: "stores only: the most queries that a machine runs at the same time, such as one per core; further " +
 				"queries wait. The call policy `query` sets how long a query takes; default: no limit"},
-		{Name: "keepalive", Value: param.Duration(&c.Keepalive, 0, param.Day),
+		{Name: "keepalive", Label: "dead connection timeout", Value: param.Duration(&c.Keepalive, 0, param.Day),
 			Doc: "how long the connections of a crashed client machine still count towards the limit. Linux keeps them for more than " +
 				"2h unless configured otherwise. The connections of a killed process close at once; default: 0s"},
 	}
@@ -34,7 +34,7 @@ func (c *connections) Params() []param.Param {
 // ConnectionsParam returns the key that limits the connections of the machines. A kind that has it
 // in its table can be called with a pool. Its clients must not be an ask.Conductor.
 func (p *Placement) ConnectionsParam() param.Param {
-	return param.Param{Name: "connections", Value: param.MaybeGroup(&p.connections, "max"), Yields: true, Doc: "limits the connections of clients to each machine; default: no limit"}
+	return param.Param{Name: "connections", Label: "connection limits", Value: param.MaybeGroup(&p.connections, "max"), Yields: true, Doc: "limits the connections of clients to each machine; default: no limit"}
 }
 
 // NoteQuery says that some call to the system has a query.

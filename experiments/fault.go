@@ -75,18 +75,18 @@ func (s *Schedule) Periodic() bool {
 // related returns the parameters that tie an episode to others, and those that qualify a rate.
 func (s *Schedule) related() []param.Param {
 	return []param.Param{
-		{Name: "together", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures); the two machines are repaired separately"},
-		{Name: "stagger", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
-		{Name: "follows", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
-		{Name: "wait", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},
-		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with `follows`: the probability that the other fault triggers this one, such as the chance of a mistake during a repair; default: 100%"},
-		{Name: "if", Value: param.Choice(&s.If, "always calm failing", Always, Calm, Failing),
+		{Name: "together", Label: "common-cause share", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures); the two machines are repaired separately"},
+		{Name: "stagger", Label: "time between machines", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
+		{Name: "follows", Label: "triggering fault", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
+		{Name: "wait", Label: "delay after the trigger", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},
+		{Name: "chance", Label: "trigger probability", Value: param.Maybe(&s.Chance, param.Share), Doc: "with `follows`: the probability that the other fault triggers this one, such as the chance of a mistake during a repair; default: 100%"},
+		{Name: "if", Label: "%s condition", Value: param.Choice(&s.If, "always calm failing", Always, Calm, Failing),
 			Doc: "a condition without which an occurrence is skipped; `calm` (only without `follows`): no other fault is " +
 				"waiting for repair, as for planned maintenance; `failing` (only with `follows`): at least 10 of a " +
 				"workload's last 100 requests failed, as for a restart by the on-call engineer"},
-		{Name: "availability", Yields: true, Value: param.Share(&s.Availability),
+		{Name: "availability", Label: "target availability", Yields: true, Value: param.Share(&s.Availability),
 			Doc: "with `repair`: the long-run share of the time that the target is up, such as the 99.9% of a provider's SLA; replaces `life`"},
-		{Name: "assumed", Yields: true, Value: param.Bool(&s.Assumed), Doc: "marks the failure rate as a guess, which every estimate of yearly availability then mentions; --assume-rates adds faults with this mark; default: false"},
+		{Name: "assumed", Label: "assumed failure rate", Yields: true, Value: param.Bool(&s.Assumed), Doc: "marks the failure rate as a guess, which every estimate of yearly availability then mentions; --assume-rates adds faults with this mark; default: false"},
 	}
 }
 

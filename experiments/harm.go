@@ -91,10 +91,10 @@ type Repair struct {
 func (r *Repair) Params() []param.Param {
 	return []param.Param{
 		{Name: "time", Label: "repair time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
-		{Name: "discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
+		{Name: "discipline", Label: "repair discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
 				"tolerates m failed disks, serial repair makes data loss about m! times as likely if repair times are exponential. With a fixed repair time, it makes little difference"},
-		{Name: "delivery", Value: param.Times(&r.Delivery),
+		{Name: "delivery", Label: "spare delivery time", Value: param.Times(&r.Delivery),
 			Doc: "how long a new spare takes to arrive after a failure; default: no wait if `time` is set; otherwise no disk is delivered"},
 	}
 }

@@ -21,14 +21,14 @@ type Supervisor struct {
 // Params returns its keys, with Docker's defaults.
 func (s *Supervisor) Params() []param.Param {
 	return []param.Param{
-		{Name: "start", Value: param.Duration(&s.Start, 0, param.Day), Default: "0s", Doc: "time from a restart until the process serves requests"},
-		{Name: "delay", Value: param.Duration(&s.Delay, 0, param.Day), Default: "100ms", Doc: "time from the exit of a process until its restart"},
-		{Name: "max-delay", Value: param.Duration(&s.DelayMax, 0, param.Day), Default: "1m",
+		{Name: "start", Label: "process startup time", Value: param.Duration(&s.Start, 0, param.Day), Default: "0s", Doc: "time from a restart until the process serves requests"},
+		{Name: "delay", Label: "restart delay", Value: param.Duration(&s.Delay, 0, param.Day), Default: "100ms", Doc: "time from the exit of a process until its restart"},
+		{Name: "max-delay", Label: "longest restart delay", Value: param.Duration(&s.DelayMax, 0, param.Day), Default: "1m",
 			Idle: param.Unless(func() bool { return s.Delay > 0 }, "delay is 0s"),
 			Doc:  "the longest restart delay; the delay doubles each time a process exits within 10s of its restart (crash-loop backoff)"},
-		{Name: "attempts", Value: param.Int(&s.Attempts, 1, 1_000_000),
+		{Name: "attempts", Label: "restart limit", Value: param.Int(&s.Attempts, 1, 1_000_000),
 			Doc: "the restart limit; after this many restarts, a process that is killed again stays down until the fault ends, and the count is reset; default: no limit"},
-		{Name: "hung-after", Value: param.Duration(&s.HungAfter, time.Millisecond, param.Day),
+		{Name: "hung-after", Label: "hang timeout", Value: param.Duration(&s.HungAfter, time.Millisecond, param.Day),
 			Doc: "a process that is paused for this long is killed and restarted; default: it stays paused"},
 	}
 }

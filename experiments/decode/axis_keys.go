@@ -24,7 +24,7 @@ var fixedKeys = sync.OnceValue(func() map[string][]param.Param {
 	describe(of["load"], "open", param.Value{Inner: of["daily"]})
 	describe(of["load"], "closed", param.Value{Inner: of["closed"]})
 	describe(of["load"], "surge", param.Value{Inner: of["surge"]})
-	describe(of["load"], "asks", param.Value{Named: true, EachShorthand: "share", Inner: []param.Param{{Name: "share"}}})
+	describe(of["load"], "asks", param.Value{Named: true, EachShorthand: "share", Inner: []param.Param{{Name: "share", Label: "request share"}}})
 	// The keys of one link are the last of their part.
 	first := slices.IndexFunc(of["links"], func(p param.Param) bool { return p.Name == "latency" })
 	of["links"], of["link"] = of["links"][:first:first], of["links"][first:]

@@ -131,6 +131,7 @@ func faultKindIn(in []*experiments.Scenario, steps []string) *experiments.FaultK
 
 var (
 	wordStart = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	saysMean  = regexp.MustCompile(`\b(mean|MTTF|MTTR|MTBF)\b`)
 	notWords  = regexp.MustCompile(`[\s.=()\[\]{}]+`)
 )
 
@@ -139,6 +140,9 @@ func settingWords(steps []string) string {
 	name := wordStart.ReplaceAllString(strings.Join(steps, " "), "$1 $2")
 	return strings.ToLower(strings.NewReplacer("_", " ", "-", " ").Replace(name))
 }
+
+// wholeMap are the words for a map that has a name of the author's own.
+const wholeMap = "configuration"
 
 // labelWalk follows a path through tables of keys.
 type labelWalk struct {
@@ -170,7 +174,7 @@ func (w labelWalk) from(p param.Param, outer string, steps []string) label {
 	case v.Named && w.isPlain && v.EachShorthand != "":
 		words = w.in(v.Inner, "", []string{v.EachShorthand}).words
 	case v.Named:
-		words = "configuration"
+		words = wholeMap
 	case v.Inner != nil:
 		return w.in(v.Inner, words, steps)
 	}
@@ -196,16 +200,15 @@ func (w labelWalk) ofSite(steps []string) label {
 	if p, _ := meantBy(steps[last], rackKeys); p != nil && last > 0 && !w.isPlace(steps[last]) {
 		return label{words: p.LabelIn(""), owners: steps[:last]}
 	}
-	l := label{words: "machines", preposition: "at", subject: steps[last], owners: steps[:last]}
 	if !w.isPlain {
-		l.words = "sites"
+		return label{words: wholeMap, preposition: "of", subject: steps[last], owners: steps[:last]}
 	}
-	return l
+	return label{words: "machines", preposition: "at", subject: steps[last], owners: steps[:last]}
 }
 
 // qualify makes the words true of distributions, which are plotted at their means if these differ.
 func (l *label) qualify(axis experiments.Axis) {
-	isMean := strings.HasPrefix(l.words, "MT") || slices.Contains(strings.Fields(l.words), "mean")
+	isMean := saysMean.MatchString(l.words)
 	switch reading := axes.Read(axis); {
 	case reading.AreMeans && !isMean:
 		l.words = "mean " + l.words

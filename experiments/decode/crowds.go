@@ -17,10 +17,10 @@ func (g *loading) crowdTable() []param.Param {
 		{Name: "priority", Value: param.Choice(&l.Priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(g.prioritised, "no service sets `shed-at`"),
 			Doc: "the priority for load shedding: a service with `shed-at` rejects lower priorities first. Downstream calls " +
 				"inherit the priority of their request; default: the endpoint's priority, or else normal"},
-		{Name: "slow", Value: param.Times(&l.Slow),
+		{Name: "slow", Label: "client send time", Value: param.Times(&l.Slow),
 			Doc: "how long a client needs to send its request to a service. The request holds a thread meanwhile, unless " +
 				"the service has `buffer: true`. The deadline includes this time; default: no time"},
-		{Name: "flood", Value: param.Bool(&l.Flood),
+		{Name: "flood", Label: "unwanted traffic", Value: param.Bool(&l.Flood),
 			Doc: "true: this workload is unwanted traffic, such as an attack. Its requests put load on the systems, but the default " +
 				"measures and the commands year, spof and hunt ignore whether they succeed; default: false"},
 	}

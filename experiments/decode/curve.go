@@ -26,22 +26,22 @@ type varying struct {
 func (v *varying) Params() []param.Param {
 	const century = 36500 * param.Day
 	return []param.Param{
-		{Name: "peak", Value: param.Node(&v.peak, "rate"), Doc: "the highest rate; the values of `rates` or `file` are scaled to reach it; default: they are not scaled"},
-		{Name: "trough", Value: param.Node(&v.trough, "rate, or share of the peak"), Doc: "the lowest rate of a daily wave; it is reached twelve hours after the peak"},
-		{Name: "peak-at", Value: param.Node(&v.peakAt, "time of day"), Doc: "with `trough`: the time of day of the peak; default: 12:00"},
-		{Name: "rates", Value: param.Node(&v.rates, "list of rates"), Doc: "a list of rates for periods of equal length, starting at midnight, such as 24 hourly rates"},
-		{Name: "file", Value: param.Text(&v.file.File), Doc: "a table with one rate per row, in the folder of the scenario; it may have the same formats as a file for " +
+		{Name: "peak", Label: "peak rate", Value: param.Node(&v.peak, "rate"), Doc: "the highest rate; the values of `rates` or `file` are scaled to reach it; default: they are not scaled"},
+		{Name: "trough", Label: "lowest rate", Value: param.Node(&v.trough, "rate, or share of the peak"), Doc: "the lowest rate of a daily wave; it is reached twelve hours after the peak"},
+		{Name: "peak-at", Label: "time of the peak", Value: param.Node(&v.peakAt, "time of day"), Doc: "with `trough`: the time of day of the peak; default: 12:00"},
+		{Name: "rates", Label: "rate curve", Value: param.Node(&v.rates, "list of rates"), Doc: "a list of rates for periods of equal length, starting at midnight, such as 24 hourly rates"},
+		{Name: "file", Label: "rate file", Value: param.Text(&v.file.File), Doc: "a table with one rate per row, in the folder of the scenario; it may have the same formats as a file for " +
 			"empirical(), and is stored with the results. A file over 1 MiB is reduced to at most 100,000 steps"},
-		{Name: "column", Value: param.Text(&v.file.Column), Doc: "with `file`: the column of the rates, by its heading or as \"column 2\"; not needed if there is only one"},
-		{Name: "per", Value: param.Duration(&v.per, 1), Doc: "with `file`: the time unit of its rates: 1s for requests per second, 1h for requests per hour; not needed with `peak`, or if the file has units, as in 80 req/s"},
-		{Name: "counter", Value: param.Node(&v.counter, "true or false"), Doc: "with `file`: the numbers are a running total (a counter), whose increase is the rate; default: " +
+		{Name: "column", Label: "rate column", Value: param.Text(&v.file.Column), Doc: "with `file`: the column of the rates, by its heading or as \"column 2\"; not needed if there is only one"},
+		{Name: "per", Label: "time unit of rates", Value: param.Duration(&v.per, 1), Doc: "with `file`: the time unit of its rates: 1s for requests per second, 1h for requests per hour; not needed with `peak`, or if the file has units, as in 80 req/s"},
+		{Name: "counter", Label: "cumulative counts", Value: param.Node(&v.counter, "true or false"), Doc: "with `file`: the numbers are a running total (a counter), whose increase is the rate; default: " +
 			"assumed, with a warning, if they rise and the column has a name such as requests_total"},
-		{Name: "time", Value: param.Text(&v.file.Time), Doc: "with `file`: the column with the start time of each rate, written as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: all rows last equally long"},
-		{Name: "where", Value: param.Node(&v.where, "map"), Doc: "with `file`: use only the rows that have these values in these columns, as in {service: web}"},
-		{Name: "decimal", Value: param.Text(&v.file.Decimal), Doc: "with `file`: the decimal mark, \".\" or \",\", if the values are ambiguous"},
-		{Name: "step", Value: param.Duration(&v.file.Step, 1, param.Day*366), Doc: "how long each rate lasts, or the unit of plain numbers in the `time` column; default: the rates together cover one day"},
-		{Name: "period", Value: param.Duration(&v.period, time.Millisecond, century), Doc: "how long the whole curve takes in the run, before it repeats; 10min plays a whole day in ten minutes, at unchanged rates; default: its real length"},
-		{Name: "start", Value: param.Node(&v.start, "time of day"), Doc: "where in the curve the run begins, as 18:00 or 18h; default: at midnight, or at the first row of a file"},
+		{Name: "time", Label: "time column", Value: param.Text(&v.file.Time), Doc: "with `file`: the column with the start time of each rate, written as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: all rows last equally long"},
+		{Name: "where", Label: "row filter", Value: param.Node(&v.where, "map"), Doc: "with `file`: use only the rows that have these values in these columns, as in {service: web}"},
+		{Name: "decimal", Label: "decimal mark", Value: param.Text(&v.file.Decimal), Doc: "with `file`: the decimal mark, \".\" or \",\", if the values are ambiguous"},
+		{Name: "step", Label: "rate curve step", Value: param.Duration(&v.file.Step, 1, param.Day*366), Doc: "how long each rate lasts, or the unit of plain numbers in the `time` column; default: the rates together cover one day"},
+		{Name: "period", Label: "rate curve period", Value: param.Duration(&v.period, time.Millisecond, century), Doc: "how long the whole curve takes in the run, before it repeats; 10min plays a whole day in ten minutes, at unchanged rates; default: its real length"},
+		{Name: "start", Label: "starting time of day", Value: param.Node(&v.start, "time of day"), Doc: "where in the curve the run begins, as 18:00 or 18h; default: at midnight, or at the first row of a file"},
 	}
 }
 

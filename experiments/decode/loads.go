@@ -62,29 +62,29 @@ var (
 func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
-		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if it isolates one group and they call a service behind DNS or on shared nodes"},
-		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site, and do not fail over, even within it; false: they fail over to any other machine"},
+		{Name: "calls", Label: "called system", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
+		{Name: "at", Label: "client site", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so a network partition affects the clients only if it names the workload, or if it isolates one group and they call a service behind DNS or on shared nodes"},
+		{Name: "pinned", Label: "client pinning", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site, and do not fail over, even within it; false: they fail over to any other machine"},
 		{Name: "open", Label: "arrival rate", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
-		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},
+		{Name: "closed", Label: "closed-loop workload", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},
 		{Name: "script", Value: param.Custom("list", g.script), Doc: "a list of operations, sent one after another; see `script`"},
-		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},
-		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine of a store before it also sends a read to another; the first response is used. " +
+		{Name: "schedule", Label: "transaction schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},
+		{Name: "patience", Label: "client patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine of a store before it also sends a read to another; the first response is used. " +
 			"Writes, and requests to a service, are not sent again; default: a third of the timeout or deadline, or half with two machines",
 			Idle: g.idlePatience},
 		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for a response; a later response does not count as a success"},
-		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "the time limit for completing all work of an operation, including asynchronous work in queues, logs and sagas; it counts from when the operation is sent. An operation that takes longer does not count as `fulfilled`; default: no limit"},
-		{Name: "reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. If the system has no read operation, this key is ignored with a warning, and the clients send the system's first operation, such as `publish`",
+		{Name: "fulfil-within", Label: "completion deadline", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "the time limit for completing all work of an operation, including asynchronous work in queues, logs and sagas; it counts from when the operation is sent. An operation that takes longer does not count as `fulfilled`; default: no limit"},
+		{Name: "reads", Label: "share of reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. If the system has no read operation, this key is ignored with a warning, and the clients send the system's first operation, such as `publish`",
 			Idle: func() string { return "" }}, // so that it is known to act here, if it is idle in another variant or load
-		{Name: "asks", Value: param.Custom("map of shares, by operation or endpoint", g.asks), Doc: "the mix of operations, as in {read: 80%, compare-and-set: 20%}; replaces `reads`. nines explain KIND lists the operations of a kind of system. For a service with endpoints, give the mix of endpoints: {home: 70%, order: 30%}"},
-		{Name: "keys", Value: param.Numbers(&l.Keys), Doc: "the distribution of the data keys that operations access, such as uniform(100) or zipf(1000, 0.99); default: only key 0"},
-		{Name: "touches", Value: param.Int(&l.Touches, 2, 1000), Doc: "how many keys an operation such as read-many uses; default: 2",
+		{Name: "asks", Label: "operation mix", Value: param.Custom("map of shares, by operation or endpoint", g.asks), Doc: "the mix of operations, as in {read: 80%, compare-and-set: 20%}; replaces `reads`. nines explain KIND lists the operations of a kind of system. For a service with endpoints, give the mix of endpoints: {home: 70%, order: 30%}"},
+		{Name: "keys", Label: "accessed key", Value: param.Numbers(&l.Keys), Doc: "the distribution of the data keys that operations access, such as uniform(100) or zipf(1000, 0.99); default: only key 0"},
+		{Name: "touches", Label: "keys per operation", Value: param.Int(&l.Touches, 2, 1000), Doc: "how many keys an operation such as read-many uses; default: 2",
 			Idle: param.Unless(func() bool {
 				return l.Touches == 2 || slices.ContainsFunc(l.Asks, func(s workloads.Share) bool { return s.Verb != nil && s.Verb.Each != nil })
 			}, "the workload sends no multi-key operation")},
-		{Name: "from", Value: instant(&l.From), Doc: "when the workload begins; default: 0s"},
-		{Name: "to", Value: instant(&l.To), Doc: "when the workload ends; default: the end of the measurement"},
-		{Name: "like", Value: param.Custom("workload", func(*document.Node) {}), Doc: "another workload, from which this one inherits all values that it does not set"},
+		{Name: "from", Label: "workload start", Value: instant(&l.From), Doc: "when the workload begins; default: 0s"},
+		{Name: "to", Label: "workload end", Value: instant(&l.To), Doc: "when the workload ends; default: the end of the measurement"},
+		{Name: "like", Label: "base workload", Value: param.Custom("workload", func(*document.Node) {}), Doc: "another workload, from which this one inherits all values that it does not set"},
 	}, append(g.crowdTable(), param.Without(g.policies.Params(), "deadline")...)...)
 }
 
@@ -92,11 +92,11 @@ func (g *loading) Params() []param.Param {
 func (g *loading) openTable() []param.Param {
 	l := g.load
 	return []param.Param{
-		{Name: "arrivals", Value: param.Custom("poisson, constant or distribution of time", func(n *document.Node) { l.Open.Gap = g.gaps(n) }), Default: arrivalsPoisson,
+		{Name: "arrivals", Label: "interarrival time", Value: param.Custom("poisson, constant or distribution of time", func(n *document.Node) { l.Open.Gap = g.gaps(n) }), Default: arrivalsPoisson,
 			Doc: "how the times between arrivals are distributed; they are scaled to match the rate"},
 		{Name: "users", Value: param.Int(&l.Users, 1, workloads.UsersMax), Default: strconv.Itoa(workloads.UsersDefault), Doc: "how many users send the operations"},
 		{Name: "surge", Value: param.Custom("map or list of maps", func(n *document.Node) { l.Open.Surges = g.surges(n) }), Doc: "a temporary change of the rate, such as a traffic spike; see `surge`"},
-		{Name: "read-back", Value: param.Custom("distribution of time", g.readBack),
+		{Name: "read-back", Label: "read-back delay", Value: param.Custom("distribution of time", g.readBack),
 			Doc: "the delay after which a user reads back the key of an acknowledged write, like a page that reloads. These reads are in addition to the rate; default: no such reads"},
 	}
 }
@@ -288,8 +288,8 @@ func (d *decoder) gaps(n *document.Node) dist.Distribution {
 
 func closedTable(c *workloads.Closed) []param.Param {
 	return []param.Param{
-		{Name: "clients", Value: param.Int(&c.Clients, 1, workloads.ClientsMax), Needed: true, Doc: "number of clients; each has one operation in progress"},
-		{Name: "think", Value: param.Times(&c.Think), Doc: "think time: the pause between a response and the client's next operation; default: none"},
+		{Name: "clients", Label: "clients", Value: param.Int(&c.Clients, 1, workloads.ClientsMax), Needed: true, Doc: "number of clients; each has one operation in progress"},
+		{Name: "think", Label: "think time", Value: param.Times(&c.Think), Doc: "think time: the pause between a response and the client's next operation; default: none"},
 	}
 }
 
@@ -300,10 +300,10 @@ func (g *loading) closed(n *document.Node) {
 
 func surgeTable(s *workloads.Surge) []param.Param {
 	return []param.Param{
-		{Name: "at", Value: instant(&s.At), Needed: true, Doc: "when the surge begins"},
-		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Needed: true, Doc: "how long the surge lasts"},
-		{Name: "times", Value: param.Number(&s.Times, 0, 1e6), Needed: true, Doc: "the rate is multiplied by this"},
-		{Name: "every", Value: param.Duration(&s.Every, 1), Doc: "the time from the start of one surge to the start of the next, for a surge that repeats; default: it occurs once"},
+		{Name: "at", Label: "surge start", Value: instant(&s.At), Needed: true, Doc: "when the surge begins"},
+		{Name: "for", Label: "surge length", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Needed: true, Doc: "how long the surge lasts"},
+		{Name: "times", Label: "surge factor", Value: param.Number(&s.Times, 0, 1e6), Needed: true, Doc: "the rate is multiplied by this"},
+		{Name: "every", Label: "surge period", Value: param.Duration(&s.Every, 1), Doc: "the time from the start of one surge to the start of the next, for a surge that repeats; default: it occurs once"},
 		{Name: "name", Value: param.Text(&s.Name), Doc: "a name by which measures refer to the surge, such as `sale` in yield(users, during sale); default: no name. `during surge` means all surges of all workloads"},
 	}
 }

@@ -70,8 +70,8 @@ func (d *decoder) siteKey(key *document.Node, plain []document.Entry) {
 
 func (d *decoder) clocksTable(s *experiments.Scenario) []param.Param {
 	return []param.Param{
-		{Name: "offset", Value: param.Custom("distribution of time", func(n *document.Node) { s.Clocks.Offset = d.Times(n) }), Doc: "how far a clock is ahead of the true time"},
-		{Name: "drift", Value: param.Custom("distribution of numbers", func(n *document.Node) { s.Clocks.Drift = d.drift(n) }), Doc: "how much too fast a clock runs, in parts per million"},
+		{Name: "offset", Label: "clock offset", Value: param.Custom("distribution of time", func(n *document.Node) { s.Clocks.Offset = d.Times(n) }), Doc: "how far a clock is ahead of the true time"},
+		{Name: "drift", Label: "clock drift", Value: param.Custom("distribution of numbers", func(n *document.Node) { s.Clocks.Drift = d.drift(n) }), Doc: "how much too fast a clock runs, in parts per million"},
 	}
 }
 
@@ -112,9 +112,9 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 		{Name: "local", Label: "local link", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as `links.default`"},
 		{Name: "internet", Label: "internet link", Value: param.Custom("link", func(n *document.Node) { r.internet = new(d.link("links.internet", n)) }),
 			Doc: "links between the sites and anything that has no site: workloads without `at`, and controllers outside the cluster; default: the same as `links.default`"},
-		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "takes the round-trip times between sites from a built-in table of cloud regions"},
-		{Name: "regions", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},
-		{Name: "reroute", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has failed; default: 0s"},
+		{Name: "matrix", Label: "latency matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "takes the round-trip times between sites from a built-in table of cloud regions"},
+		{Name: "regions", Label: "cloud region", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},
+		{Name: "reroute", Label: "reroute time", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has failed; default: 0s"},
 	}, d.capacityTable(s)...)
 }
 
@@ -122,18 +122,18 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 func (d *decoder) linkTable(l *network.Link) []param.Param {
 	return []param.Param{
 		{Name: "latency", Value: param.Times(&l.Latency), Default: usualLatency, Doc: "per link: the one-way delay of a message"},
-		{Name: "latency-of", Value: param.Custom("map", func(n *document.Node) { l.ByKind = d.latencies(n) }),
+		{Name: "latency-of", Label: "%s message latency", Value: param.Custom("map", func(n *document.Node) { l.ByKind = d.latencies(n) }),
 			Doc: "per link: overrides the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a run warns if a listed kind was never sent"},
 		{Name: "jitter", Value: param.Times(&l.Jitter), Doc: "per link: extra delay, added to the latency"},
-		{Name: "loss", Value: param.Share(&l.Loss), Doc: "per link: share of messages that never arrive"},
-		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "per link: share of messages that arrive twice"},
-		{Name: "reorder", Value: param.Share(&l.Reorder), Doc: "per link: share of messages that are delayed by `reorder-delay`, so that others overtake them"},
-		{Name: "reorder-delay", Value: param.Times(&l.ReorderDelay), Doc: "per link: the extra delay of reordered messages"},
-		{Name: "corrupt", Value: param.Share(&l.Corrupt), Doc: "per link: share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
+		{Name: "loss", Label: "%s loss rate", Value: param.Share(&l.Loss), Doc: "per link: share of messages that never arrive"},
+		{Name: "duplicate", Label: "%s duplication rate", Value: param.Share(&l.Duplicate), Doc: "per link: share of messages that arrive twice"},
+		{Name: "reorder", Label: "%s reordering rate", Value: param.Share(&l.Reorder), Doc: "per link: share of messages that are delayed by `reorder-delay`, so that others overtake them"},
+		{Name: "reorder-delay", Label: "%s reordering delay", Value: param.Times(&l.ReorderDelay), Doc: "per link: the extra delay of reordered messages"},
+		{Name: "corrupt", Label: "%s corruption rate", Value: param.Share(&l.Corrupt), Doc: "per link: share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
 		{Name: "bandwidth", Value: param.Bandwidth(&l.BytesPerSecond), Doc: "per link: the highest data rate from one machine to another, which does not limit the total between two sites; default: no limit"},
-		{Name: "queue", Value: param.Size(&l.QueueBytes), Doc: "per link: how many bytes may wait while the link is busy; default: no limit"},
-		{Name: "session", Value: param.Bool(&l.Session), Doc: "per link: lost messages are retransmitted up to 15 times, and messages stay in order, as with TCP"},
-		{Name: "retransmit", Value: param.Duration(&l.Retransmit), Doc: "per link, with `session: true`: the time until the first retransmission of a lost message"},
+		{Name: "queue", Label: "%s queue size", Value: param.Size(&l.QueueBytes), Doc: "per link: how many bytes may wait while the link is busy; default: no limit"},
+		{Name: "session", Label: "%s retransmission", Value: param.Bool(&l.Session), Doc: "per link: lost messages are retransmitted up to 15 times, and messages stay in order, as with TCP"},
+		{Name: "retransmit", Label: "%s retransmit timeout", Value: param.Duration(&l.Retransmit), Doc: "per link, with `session: true`: the time until the first retransmission of a lost message"},
 	}
 }
 

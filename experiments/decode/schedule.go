@@ -18,7 +18,7 @@ const paceDefault = "500ms"
 // scheduleTable are the keys of a load with a schedule only.
 func (g *loading) scheduleTable() []param.Param {
 	return []param.Param{
-		{Name: "pace", Value: param.Duration(&g.load.Pace, time.Microsecond, time.Hour), Default: paceDefault,
+		{Name: "pace", Label: "time between steps", Value: param.Duration(&g.load.Pace, time.Microsecond, time.Hour), Default: paceDefault,
 			Doc: "time between steps, and from the start of the workload (`from`) to the first step. A step that waits for a lock blocks only its own transaction"},
 	}
 }

@@ -35,19 +35,19 @@ const (
 // Params returns the keys under measure; warmup and batches belong to steady
 // runs.
 func (w *window) Params() []param.Param {
-	to := param.Param{Name: "to", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured. Required, except with `run: steady`, where the default is " + steadyDefault}
+	to := param.Param{Name: "to", Label: "measurement end", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured. Required, except with `run: steady`, where the default is " + steadyDefault}
 	if w.steady {
 		to.Needed, to.Default = false, steadyDefault
 	}
 	return []param.Param{
-		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "the type of simulation; `terminating`: measures a period with a defined start and end; `steady`: estimates the long-run (steady-state) behaviour, after a warm-up"},
-		{Name: "from", Value: param.Node(&w.from, "time"), Doc: "start of the measurement; earlier operations are not measured; default: 0s"},
-		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the warm-up time, which is excluded from the measurement; give a time, or let the MSER-5 rule detect it for each measure separately"},
+		{Name: "run", Label: "simulation type", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "the type of simulation; `terminating`: measures a period with a defined start and end; `steady`: estimates the long-run (steady-state) behaviour, after a warm-up"},
+		{Name: "from", Label: "measurement start", Value: param.Node(&w.from, "time"), Doc: "start of the measurement; earlier operations are not measured; default: 0s"},
+		{Name: "warmup", Label: "warm-up time", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the warm-up time, which is excluded from the measurement; give a time, or let the MSER-5 rule detect it for each measure separately"},
 		to,
 		{Name: "batches", Value: param.Int(&w.Batches, 2, batchesMax), Default: "30", Doc: "steady runs only: how many batches a run is divided into; if there is only one run, the confidence interval is computed from the batch means"},
-		{Name: "drain", Value: param.Node(&w.drain, "time"), Doc: "how long the run continues after the measurement, so that requests in flight can finish; default: the longest deadline, and at least " + sim.FormatDuration(drainDefault)},
-		{Name: "report", Value: param.Node(&w.report, "list of measures"), Doc: "the measures to report; default: the standard measures of the workloads and systems"},
-		{Name: "budget", Value: param.Int(&w.Budget, 1, math.MaxInt64), Default: "10000000", Doc: "the most search steps that a consistency check of a history may take; a check that reaches this limit is undecided"},
+		{Name: "drain", Label: "drain time", Value: param.Node(&w.drain, "time"), Doc: "how long the run continues after the measurement, so that requests in flight can finish; default: the longest deadline, and at least " + sim.FormatDuration(drainDefault)},
+		{Name: "report", Label: "reported measures", Value: param.Node(&w.report, "list of measures"), Doc: "the measures to report; default: the standard measures of the workloads and systems"},
+		{Name: "budget", Label: "checker step limit", Value: param.Int(&w.Budget, 1, math.MaxInt64), Default: "10000000", Doc: "the most search steps that a consistency check of a history may take; a check that reaches this limit is undecided"},
 	}
 }
 

@@ -84,10 +84,10 @@ func (d *decoder) capacityTable(s *experiments.Scenario) []param.Param {
 		return param.Custom("bytes per second, such as 125MB/s", func(n *document.Node) { *into = d.speed(n) })
 	}
 	return []param.Param{
-		{Name: "card", Value: speed(&c.Card), Idle: idle, Doc: "the bandwidth of each machine's network card for bulk transfers, in each direction. The clients of a workload have no such limit. Default: 1250MB/s, which is 10 Gbit/s"},
-		{Name: "uplink", Value: speed(&c.Uplink), Idle: apart, Doc: "the bandwidth of each site's uplink for bulk transfers, in each direction; default: no limit"},
-		{Name: "uplinks", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplink bandwidth of individual sites and regions, as in {rack3: 125MB/s, east: 5GB/s}; default for a region: no limit"},
-		{Name: "core", Value: speed(&c.Core), Idle: apart, Doc: "the total bandwidth of the core network, shared by all bulk transfers between sites; default: no limit"},
+		{Name: "card", Label: "network card bandwidth", Value: speed(&c.Card), Idle: idle, Doc: "the bandwidth of each machine's network card for bulk transfers, in each direction. The clients of a workload have no such limit. Default: 1250MB/s, which is 10 Gbit/s"},
+		{Name: "uplink", Label: "uplink bandwidth", Value: speed(&c.Uplink), Idle: apart, Doc: "the bandwidth of each site's uplink for bulk transfers, in each direction; default: no limit"},
+		{Name: "uplinks", Label: "site uplink bandwidth", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplink bandwidth of individual sites and regions, as in {rack3: 125MB/s, east: 5GB/s}; default for a region: no limit"},
+		{Name: "core", Label: "core bandwidth", Value: speed(&c.Core), Idle: apart, Doc: "the total bandwidth of the core network, shared by all bulk transfers between sites; default: no limit"},
 	}
 }
 

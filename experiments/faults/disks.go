@@ -55,7 +55,7 @@ func damages(name, doc string, fault func(sectors int64) disk.Fault) *experiment
 }
 
 func (d *damage) Params() []param.Param {
-	return []param.Param{{Name: "sectors", Value: param.Int(&d.sectors, 1, 1e9), Default: "1", Doc: "how many sectors are damaged, chosen at random from those in use"}}
+	return []param.Param{{Name: "sectors", Label: "damaged sectors", Value: param.Int(&d.sectors, 1, 1e9), Default: "1", Doc: "how many sectors are damaged, chosen at random from those in use"}}
 }
 
 func (d *damage) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
@@ -104,8 +104,8 @@ func (a *ailment) Params() (own []param.Param) {
 	}
 	all := []param.Param{
 		{Name: "factor", Label: "disk slowdown factor", Value: param.Number(&a.factor, 1e-3, 1e6), Default: "10", Doc: "how many times longer an access takes"},
-		{Name: "after", Value: param.Size(&a.after), Default: "0B", Doc: written},
-		{Name: "share", Value: param.Share(&a.share), Default: "1%", Doc: "share of writes that are affected, chosen at random"},
+		{Name: "after", Label: "disk write limit", Value: param.Size(&a.after), Default: "0B", Doc: written},
+		{Name: "share", Label: "share of faulty writes", Value: param.Share(&a.share), Default: "1%", Doc: "share of writes that are affected, chosen at random"},
 	}
 	for _, name := range a.params {
 		own = append(own, param.Find(all, name))

@@ -24,7 +24,7 @@ type lateMessage struct{ kind string }
 
 func (l *lateMessage) Params() []param.Param {
 	return []param.Param{
-		{Name: "message", Value: param.Text(&l.kind), Doc: "the kind of the message, as nines trace prints it, such as vote-reply; default: any kind"},
+		{Name: "message", Label: "delayed message kind", Value: param.Text(&l.kind), Doc: "the kind of the message, as nines trace prints it, such as vote-reply; default: any kind"},
 	}
 }
 

@@ -24,10 +24,10 @@ const usualRestart = 5 * time.Second
 
 func (l *leak) Params() []param.Param {
 	return []param.Param{
-		{Name: "fills", Value: param.Times(&l.fills), Default: "1h",
+		{Name: "fills", Label: "time to fill memory", Value: param.Times(&l.fills), Default: "1h",
 			Doc: "time from the start of the fault, or from a restart, until the memory is full, drawn for each process; for example, a leak of 10 MB/s fills 1 GB in 100s"},
-		{Name: "restart", Value: param.Times(&l.restart), Default: sim.FormatDuration(usualRestart), Doc: "time from the out-of-memory kill of a process until it restarts; for a Kubernetes pod, the kubelet decides instead"},
-		{Name: "slowdown", Value: param.Number(&l.slowdown, 1, 1e6), Default: "1",
+		{Name: "restart", Label: "restart time", Value: param.Times(&l.restart), Default: sim.FormatDuration(usualRestart), Doc: "time from the out-of-memory kill of a process until it restarts; for a Kubernetes pod, the kubelet decides instead"},
+		{Name: "slowdown", Label: "slowdown factor", Value: param.Number(&l.slowdown, 1, 1e6), Default: "1",
 			Doc: "how many times longer work takes when the memory is nearly full, that is, during the last tenth of the time set by `fills`"},
 	}
 }

@@ -152,7 +152,7 @@ const jumpMax = 10 * 365 * 24 * time.Hour
 type jump struct{ by time.Duration }
 
 func (j *jump) Params() []param.Param {
-	return []param.Param{{Name: "by", Value: param.Duration(&j.by, -jumpMax, jumpMax), Default: "1s",
+	return []param.Param{{Name: "by", Label: "clock jump", Value: param.Duration(&j.by, -jumpMax, jumpMax), Default: "1s",
 		Doc: "how far ahead the clock jumps; a negative time sets it back; when the fault ends, the jump is undone"}}
 }
 
@@ -166,7 +166,7 @@ func (j *jump) Strike(w *experiments.World, _ *experiments.Fault, targets [][]no
 type drift struct{ ppm float64 }
 
 func (d *drift) Params() []param.Param {
-	return []param.Param{{Name: "ppm", Value: param.Number(&d.ppm, nodes.DriftMin/1000, nodes.DriftMax/1000), Default: "100",
+	return []param.Param{{Name: "ppm", Label: "clock drift", Value: param.Number(&d.ppm, nodes.DriftMin/1000, nodes.DriftMax/1000), Default: "100",
 		Doc: "how many microseconds the clock gains in each second, in addition to its usual drift; with a negative value it loses time"}}
 }
 

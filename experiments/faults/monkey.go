@@ -35,15 +35,15 @@ type monkey struct {
 
 func (m *monkey) Params() []param.Param {
 	return []param.Param{
-		{Name: "kinds", Value: param.Words(&m.kinds, prankNames()...),
+		{Name: "kinds", Label: "injected faults", Value: param.Words(&m.kinds, prankNames()...),
 			Doc: "the kinds of fault that may be injected; default: all except `late-message` and those that destroy stored data; `fail` is included"},
-		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "the most faults that may be active at the same time"},
+		{Name: "at-once", Label: "concurrent faults", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "the most faults that may be active at the same time"},
 		{Name: "ambush", Value: param.Bool(&m.ambush),
 			Idle: param.Unless(func() bool { return !m.hasTactics() }, "`tactics` replaces `ambush`"),
 			Doc: "true: also inject faults into the sender and the receiver of a message at the moment it arrives. This " +
 				"finds more bugs, but the faults then depend on the messages, so two designs no longer get the same " +
 				"faults. Default: false; in nines hunt it is true, unless you set `every`"},
-		{Name: "tactics", Value: param.Words(&m.tactics, chaseName, holdName, bounceName), Idle: m.unplayableTactics,
+		{Name: "tactics", Label: "fault tactics", Value: param.Words(&m.tactics, chaseName, holdName, bounceName), Idle: m.unplayableTactics,
 			Doc: "replaces most random faults with faults that are timed by protocol events; each run uses some of the listed tactics. `chase`: " +
 				"partition or stop each new leader just after it takes over; `hold`: delay a message until a later round of the protocol; " +
 				"`bounce`: restart a machine just after it has sent a message. These faults respect `kinds` and `at-once`, and occur no more often " +

@@ -53,9 +53,9 @@ type cut struct {
 
 func (c *cut) Params() []param.Param {
 	return []param.Param{
-		{Name: "hold", Value: param.Bool(&c.hold), Default: "false",
+		{Name: "hold", Label: "holding of messages", Value: param.Bool(&c.hold), Default: "false",
 			Doc: "true: hold the messages, and deliver them in order when the fault ends; false: drop them"},
-		{Name: "loss", Value: param.Share(&c.loss), Default: "100%",
+		{Name: "loss", Label: "partition loss rate", Value: param.Share(&c.loss), Default: "100%",
 			Doc: "share of messages that do not get through, chosen at random; with `hold: true` it must be 100%"},
 	}
 }
@@ -144,13 +144,13 @@ func (d *degradation) share(number int, into *float64) param.Value {
 
 func (d *degradation) Params() []param.Param {
 	return []param.Param{
-		{Name: "latency", Value: param.Number(&d.Latency, 1e-3, 1e6), Doc: "the latency is multiplied by this"},
-		{Name: "delay", Value: param.Times(&d.Delay), Doc: "extra latency, drawn for each message"},
-		{Name: "bandwidth", Value: param.Number(&d.Bandwidth, 1e-6, 1e6), Doc: "the bandwidth is multiplied by this; bulk transfers are slowed on all links, and messages only on links that have a bandwidth"},
-		{Name: "loss", Value: d.share(0, &d.Loss), Doc: "share of messages that are lost, in addition to what the link loses anyway"},
-		{Name: "duplicate", Value: d.share(1, &d.Duplicate), Doc: "share of messages that arrive twice"},
-		{Name: "reorder", Value: d.share(2, &d.Reorder), Doc: "share of messages that are delayed, so that others overtake them; the link's `reorder-delay` sets the delay"},
-		{Name: "corrupt", Value: d.share(3, &d.Corrupt), Doc: "share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
+		{Name: "latency", Label: "latency factor", Value: param.Number(&d.Latency, 1e-3, 1e6), Doc: "the latency is multiplied by this"},
+		{Name: "delay", Label: "added latency", Value: param.Times(&d.Delay), Doc: "extra latency, drawn for each message"},
+		{Name: "bandwidth", Label: "bandwidth factor", Value: param.Number(&d.Bandwidth, 1e-6, 1e6), Doc: "the bandwidth is multiplied by this; bulk transfers are slowed on all links, and messages only on links that have a bandwidth"},
+		{Name: "loss", Label: "added loss rate", Value: d.share(0, &d.Loss), Doc: "share of messages that are lost, in addition to what the link loses anyway"},
+		{Name: "duplicate", Label: "duplication rate", Value: d.share(1, &d.Duplicate), Doc: "share of messages that arrive twice"},
+		{Name: "reorder", Label: "reordering rate", Value: d.share(2, &d.Reorder), Doc: "share of messages that are delayed, so that others overtake them; the link's `reorder-delay` sets the delay"},
+		{Name: "corrupt", Label: "corruption rate", Value: d.share(3, &d.Corrupt), Doc: "share of messages that are damaged; in the built-in systems, they fail their checksum and are dropped"},
 	}
 }
 

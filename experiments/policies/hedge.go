@@ -16,9 +16,9 @@ type hedges struct {
 func (h *hedges) Params() []param.Param {
 	span := func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }
 	return []param.Param{
-		{Name: "after", Value: param.Maybe(&h.after, span), Needed: true, Doc: "the time from an attempt to its first hedged request, and from one hedged request to the next; with 0s all are sent at once"},
-		{Name: "times", Value: param.Int(&h.times, 1, 10), Default: "1", Doc: "the most hedged requests per attempt"},
-		{Name: "writes", Value: param.Bool(&h.writes), Default: "true",
+		{Name: "after", Label: "hedging delay", Value: param.Maybe(&h.after, span), Needed: true, Doc: "the time from an attempt to its first hedged request, and from one hedged request to the next; with 0s all are sent at once"},
+		{Name: "times", Label: "hedged requests", Value: param.Int(&h.times, 1, 10), Default: "1", Doc: "the most hedged requests per attempt"},
+		{Name: "writes", Label: "write hedging", Value: param.Bool(&h.writes), Default: "true",
 			Doc: "true: all operations are hedged, as in gRPC and Envoy. A write may then take effect twice, and the slower duplicate may " +
 				"overwrite a later write, unless the store deduplicates operations; false: only read-only operations are hedged"},
 	}

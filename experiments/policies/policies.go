@@ -48,22 +48,22 @@ func (c *Policies) Params() []param.Param {
 			Doc: "time after which an attempt fails; default: an attempt may take until the deadline of the request"},
 		{Name: "deadline", Value: param.Duration(&c.total, 1, param.Day), Yields: true,
 			Doc: "total time for all attempts of the call, including the waits between them, like a route timeout in Envoy; default: the deadline of the request"},
-		{Name: "retry", Value: param.MaybeGroup(&c.retry, "times"), Doc: "further attempts after a failed one; default: none"},
-		{Name: "hedge", Value: param.MaybeGroup(&c.hedge, "after"), Idle: c.idleHedge,
+		{Name: "retry", Label: "retry policy", Value: param.MaybeGroup(&c.retry, "times"), Doc: "further attempts after a failed one; default: none"},
+		{Name: "hedge", Label: "hedging", Value: param.MaybeGroup(&c.hedge, "after"), Idle: c.idleHedge,
 			Doc: "hedged requests: if an attempt has no response after this time, a duplicate is sent, to another machine if possible. The first " +
 				"successful response is used, and the other requests are not cancelled. An attempt and its duplicates count as one attempt for " +
 				"`timeout`, `retry`, `breaker` and `bulkhead`. Nothing is hedged while the breaker is open or half-open; default: none"},
-		{Name: "budget", Value: param.MaybeGroup(&c.budget, "ratio"), Doc: "a retry budget, which limits the total of a machine's retries and hedged requests; default: no limit",
+		{Name: "budget", Label: "retry budget", Value: param.MaybeGroup(&c.budget, "ratio"), Doc: "a retry budget, which limits the total of a machine's retries and hedged requests; default: no limit",
 			Idle: param.Unless(func() bool { return c.hedge != nil || c.retry == nil || c.retry.times > 0 }, noRetries)},
 		{Name: "breaker", Label: "circuit breaker", Value: param.MaybeGroup(&c.breaker, "preset"), Doc: "a circuit breaker on each calling machine: after too many failures it refuses all attempts for a while; default: none"},
-		{Name: "retry-refused", Value: param.Bool(&c.retryRefused), Doc: "true: an attempt that the breaker refused may be retried; default: a refusal fails the call",
+		{Name: "retry-refused", Label: "retry of refused calls", Value: param.Bool(&c.retryRefused), Doc: "true: an attempt that the breaker refused may be retried; default: a refusal fails the call",
 			Idle: param.Unless(func() bool { return c.retry == nil || c.retry.times > 0 }, noRetries)},
 		{Name: "bulkhead", Value: param.MaybeGroup(&c.bulkhead, "permits"), Doc: "limits how many calls of a machine are in progress at the same time; default: no limit"},
-		{Name: "pool", Value: param.MaybeGroup(&c.pool, "size"), Yields: true,
+		{Name: "pool", Label: "connection pool", Value: param.MaybeGroup(&c.pool, "size"), Yields: true,
 			Doc: "the connection pool that each calling machine keeps for all its calls to the system; a workload counts " +
 				"as one machine. Waiting for a connection is part of an attempt, and the attempt fails if no machine " +
 				"accepts the connection; default: each request opens its own connection"},
-		{Name: "tcp", Value: param.MaybeGroup(&c.tcp, "retransmit"), Yields: true, Idle: c.idleTCP,
+		{Name: "tcp", Label: "TCP", Value: param.MaybeGroup(&c.tcp, "retransmit"), Yields: true, Idle: c.idleTCP,
 			Doc: "when TCP gives up on a connection. This matters for calls that may wait longer than TCP's own limits, such as calls without a socket " +
 				"timeout. The limits do not apply if the called process is only paused; default: as in Linux, without keep-alive"},
 		{Name: "query", Value: param.MaybeGroup(&c.query, "time"), Yields: true, Doc: "the execution time of this call at a store, spent before the store's protocol handles the operation; default: none"},
@@ -72,10 +72,10 @@ func (c *Policies) Params() []param.Param {
 				"name of a system: if the call fails, call that system once, at any site, within the rest of the deadline. The request goes to its " +
 				"endpoint of the same name, or else to its first endpoint, and its response is checked like any other. Also set " +
 				"`timeout`, or an unresponsive system leaves no time for the fallback"},
-		{Name: "read-level", Value: param.Text(&c.read.name), Doc: "consistency level of reads, if the store has levels; for a store with a primary, write a value of the " +
+		{Name: "read-level", Label: "read consistency level", Value: param.Text(&c.read.name), Doc: "consistency level of reads, if the store has levels; for a store with a primary, write a value of the " +
 			"store's key `reads`, of its key `sees`, or both, as in `backup+local`. A read that already has a level " +
 			"keeps it, and a cache hit ignores the level; default: the store's level"},
-		{Name: "write-level", Value: param.Text(&c.write.name), Doc: "consistency level of operations that change data; an operation that already has a level keeps it; default: the store's level"},
+		{Name: "write-level", Label: "write consistency level", Value: param.Text(&c.write.name), Doc: "consistency level of operations that change data; an operation that already has a level keeps it; default: the store's level"},
 	}
 }
 
@@ -189,25 +189,25 @@ func (r *retries) canAvoid() bool { return r.callee != nil && r.callee.BalancesI
 
 func (r *retries) Params() []param.Param {
 	return []param.Param{
-		{Name: "times", Value: param.Int(&r.times, 0, 1000), Default: "2", Doc: "attempts after the first one"},
-		{Name: "backoff", Value: param.Choice(&r.Shape, "none constant exponential full equal decorrelated",
+		{Name: "times", Label: "retries", Value: param.Int(&r.times, 0, 1000), Default: "2", Doc: "attempts after the first one"},
+		{Name: "backoff", Label: "retry backoff", Value: param.Choice(&r.Shape, "none constant exponential full equal decorrelated",
 			retry.None, retry.Constant, retry.Exponential, retry.Full, retry.Equal, retry.Decorrelated), Default: "full",
 			Doc: "the wait before a retry; `none`: no wait; `constant`: always `base`; `exponential`: `base`, doubled for each retry; `full`: " +
 				"a random time up to the exponential wait (full jitter); `equal`: half of the exponential wait, plus a random time up to " +
 				"the other half; `decorrelated`: a random time from `base` to three times the previous wait",
 			Idle: r.idle()},
-		{Name: "base", Value: param.Duration(&r.Base, 1, param.Day), Default: "100ms", Doc: "the wait of constant backoff, or the first wait of exponential backoff; also the shortest wait of decorrelated backoff", Idle: r.idle(retry.None)},
-		{Name: "max", Value: param.Duration(&r.Max, 1, param.Day), Default: "20s", Doc: "the longest wait before a retry", Idle: r.idle(retry.None, retry.Constant)},
-		{Name: "on", Value: param.SomeWords(&r.on, failureWords...), Idle: r.idle(),
+		{Name: "base", Label: "base backoff", Value: param.Duration(&r.Base, 1, param.Day), Default: "100ms", Doc: "the wait of constant backoff, or the first wait of exponential backoff; also the shortest wait of decorrelated backoff", Idle: r.idle(retry.None)},
+		{Name: "max", Label: "longest backoff", Value: param.Duration(&r.Max, 1, param.Day), Default: "20s", Doc: "the longest wait before a retry", Idle: r.idle(retry.None, retry.Constant)},
+		{Name: "on", Label: "retried failures", Value: param.SomeWords(&r.on, failureWords...), Idle: r.idle(),
 			Doc: "the failures that are retried; `connect`: no machine received the request; `rejected`: a machine " +
 				"rejected it, as with status 429 or 503; `reset`: the connection broke, or a proxy gave up; `timeout`: " +
 				"no response arrived in time; `error`: any other error response; default: all"},
-		{Name: "writes", Value: param.Choice(&r.safe, "true false", false, true),
+		{Name: "writes", Label: "retry of writes", Value: param.Choice(&r.safe, "true false", false, true),
 			Idle: param.Unless(func() bool {
 				return r.times > 0 && (r.on == nil || r.failures()&^(ask.NoConnection|ask.Rejection) != 0)
 			}, "only failures that cannot have changed data are retried"),
 			Doc: "false: an operation that changes data is retried only if the failed attempt certainly had no effect; default: true"},
-		{Name: "avoid", Value: param.Choice(&r.avoids, "none tried", false, true),
+		{Name: "avoid", Label: "machines avoided on retry", Value: param.Choice(&r.avoids, "none tried", false, true),
 			Idle: param.Unless(func() bool { return r.times > 0 && r.canAvoid() }, "a retry can choose another machine only if the service has several machines and `balancer: caller`"),
 			Doc:  "`tried`: a retry avoids the machines that already received the request, as long as others are left, as in Istio. The service needs `balancer: caller`; default: none"},
 	}
@@ -236,13 +236,13 @@ type budget struct {
 func (b *budget) Params() []param.Param {
 	fixed := param.Unless(func() bool { return b.kind != "aws" }, "kind is aws")
 	return []param.Param{
-		{Name: "kind", Value: param.Word(&b.kind, "ratio", "grpc", "aws"), Default: "ratio",
+		{Name: "kind", Label: "retry budget algorithm", Value: param.Word(&b.kind, "ratio", "grpc", "aws"), Default: "ratio",
 			Doc: "the token bucket algorithm that limits retries; `ratio`: a retry takes one token, and each first attempt adds a fraction of a token " +
 				"(Brooker); `grpc`: each failure takes one token, and retries are allowed while more than half of the tokens are left; `aws`: the " +
 				"bucket has 500 tokens, and a retry takes 5, or 10 after a timeout. A hedged request counts as a retry"},
 		{Name: "ratio", Value: param.Share(&b.ratio), Default: "10%", Doc: "the fraction of a token that is added for each first attempt (`kind: ratio`) or each success (`kind: " +
 			"grpc`); with `kind: ratio`, 10% allows one retry per ten first attempts", Idle: fixed},
-		{Name: "tokens", Value: param.Int(&b.tokens, 1, 100_000), Default: "5", Doc: "`ratio` and `grpc` only: the capacity of the token bucket, which starts full", Idle: fixed},
+		{Name: "tokens", Label: "retry budget size", Value: param.Int(&b.tokens, 1, 100_000), Default: "5", Doc: "`ratio` and `grpc` only: the capacity of the token bucket, which starts full", Idle: fixed},
 	}
 }
 
@@ -265,9 +265,9 @@ type slots struct{ bulkhead.Options }
 
 func (s *slots) Params() []param.Param {
 	return []param.Param{
-		{Name: "permits", Value: param.Int(&s.Permits, 1, slotsMax), Default: "25", Doc: "how many calls may be in progress at the same time"},
-		{Name: "queue", Value: param.Int(&s.Queue, 0, slotsMax), Default: "0", Doc: "how many further calls may wait for a permit"},
-		{Name: "wait", Value: param.Duration(&s.MaxWait, 1, param.Day), Doc: "how long a call may wait for a permit; default: as long as it takes",
+		{Name: "permits", Label: "bulkhead size", Value: param.Int(&s.Permits, 1, slotsMax), Default: "25", Doc: "how many calls may be in progress at the same time"},
+		{Name: "queue", Label: "bulkhead queue length", Value: param.Int(&s.Queue, 0, slotsMax), Default: "0", Doc: "how many further calls may wait for a permit"},
+		{Name: "wait", Label: "bulkhead wait limit", Value: param.Duration(&s.MaxWait, 1, param.Day), Doc: "how long a call may wait for a permit; default: as long as it takes",
 			Idle: param.Unless(func() bool { return s.Queue > 0 }, "no call may wait for a permit: set a queue length, as in `queue: 10`")},
 	}
 }
@@ -295,36 +295,36 @@ func (b *breakers) Params() []param.Param {
 			Doc: "resilience4j: opens when the share of failed or slow calls reaches a threshold; gobreaker: opens after a " +
 				"number of failures in a row. The other keys override individual values of the preset"},
 		{Name: "wait", Label: "breaker open time", Value: param.Duration(&b.wait, 1, param.Day), Doc: "how long the open breaker refuses all calls; default: 60s"},
-		{Name: "probes", Value: param.Int(&b.probes, 1, windowMax), Doc: "how many probe calls the half-open breaker lets through after `wait`, to see whether they succeed; default: 10 for resilience4j, 1 for gobreaker"},
+		{Name: "probes", Label: "half-open probes", Value: param.Int(&b.probes, 1, windowMax), Doc: "how many probe calls the half-open breaker lets through after `wait`, to see whether they succeed; default: 10 for resilience4j, 1 for gobreaker"},
 	}, append(b.ofResilience4j(), b.ofGobreaker()...)...)
 }
 
 func (b *breakers) ofResilience4j() []param.Param {
 	r := &b.rate
 	return []param.Param{
-		{Name: "window", Value: param.Int(&r.WindowCalls, 1, windowMax), Doc: "resilience4j only: the size of the sliding window, in calls; default: 100",
+		{Name: "window", Label: "breaker window size", Value: param.Int(&r.WindowCalls, 1, windowMax), Doc: "resilience4j only: the size of the sliding window, in calls; default: 100",
 			Idle: param.Unless(func() bool { return r.WindowSeconds == 0 || r.WindowCalls == 100 }, "`window-seconds` overrides it")},
-		{Name: "window-seconds", Value: param.Int(&r.WindowSeconds, 1, windowMax), Doc: "resilience4j only: the size of a time-based sliding window, in seconds; replaces `window`"},
-		{Name: "minimum-calls", Value: param.Int(&r.MinimumCalls, 1, windowMax), Doc: "resilience4j only: how many calls the window must contain before the breaker can open, at most a count-based `window`; default: 100",
+		{Name: "window-seconds", Label: "breaker window length", Value: param.Int(&r.WindowSeconds, 1, windowMax), Doc: "resilience4j only: the size of a time-based sliding window, in seconds; replaces `window`"},
+		{Name: "minimum-calls", Label: "breaker minimum calls", Value: param.Int(&r.MinimumCalls, 1, windowMax), Doc: "resilience4j only: how many calls the window must contain before the breaker can open, at most a count-based `window`; default: 100",
 			Idle: param.Unless(func() bool {
 				return r.WindowSeconds > 0 || r.MinimumCalls <= cmp.Or(r.WindowCalls, 100) || r.MinimumCalls == 100
 			},
 				"the window is smaller, and is evaluated as soon as it is full")},
-		{Name: "failure-rate", Value: param.Percent(&r.FailureRate), Doc: "resilience4j only: share of failed calls that opens the breaker; default: 50%"},
-		{Name: "slow-rate", Value: param.Percent(&r.SlowRate), Doc: "resilience4j only: share of slow calls that opens the breaker; default: 100%"},
-		{Name: "slow-after", Value: param.Duration(&r.SlowAfter, 1, param.Day), Doc: "resilience4j only: a call that takes longer than this is slow; default: 60s"},
-		{Name: "growth", Value: param.Number(&b.growth, 1, 10), Doc: "resilience4j only: the factor by which `wait` grows each time the breaker reopens, until it closes; default: 1"},
-		{Name: "wait-max", Value: param.Duration(&r.OpenWaitMax, 1, param.Day), Doc: "resilience4j only: the limit up to which `growth` increases the wait; default: 1h",
+		{Name: "failure-rate", Label: "failure rate threshold", Value: param.Percent(&r.FailureRate), Doc: "resilience4j only: share of failed calls that opens the breaker; default: 50%"},
+		{Name: "slow-rate", Label: "slow call rate threshold", Value: param.Percent(&r.SlowRate), Doc: "resilience4j only: share of slow calls that opens the breaker; default: 100%"},
+		{Name: "slow-after", Label: "slow call threshold", Value: param.Duration(&r.SlowAfter, 1, param.Day), Doc: "resilience4j only: a call that takes longer than this is slow; default: 60s"},
+		{Name: "growth", Label: "open time growth", Value: param.Number(&b.growth, 1, 10), Doc: "resilience4j only: the factor by which `wait` grows each time the breaker reopens, until it closes; default: 1"},
+		{Name: "wait-max", Label: "longest open time", Value: param.Duration(&r.OpenWaitMax, 1, param.Day), Doc: "resilience4j only: the limit up to which `growth` increases the wait; default: 1h",
 			Idle: param.Unless(func() bool { return b.growth > 1 || r.OpenWaitMax == time.Hour }, "the wait does not grow: set `growth`")},
-		{Name: "automatic", Value: param.Bool(&r.Automatic), Doc: "resilience4j only: when an open breaker begins to let test calls through (half-open); true: at the end of the wait; false: with the first call after it"},
-		{Name: "probing", Value: param.Duration(&r.HalfOpenWait, 1, param.Day), Doc: "resilience4j only: how long the breaker may be half-open before it opens again; default: no limit"},
+		{Name: "automatic", Label: "automatic half-open", Value: param.Bool(&r.Automatic), Doc: "resilience4j only: when an open breaker begins to let test calls through (half-open); true: at the end of the wait; false: with the first call after it"},
+		{Name: "probing", Label: "half-open time limit", Value: param.Duration(&r.HalfOpenWait, 1, param.Day), Doc: "resilience4j only: how long the breaker may be half-open before it opens again; default: no limit"},
 	}
 }
 
 func (b *breakers) ofGobreaker() []param.Param {
 	return []param.Param{
-		{Name: "failures", Value: param.Int(&b.streak.Failures, 1, windowMax), Doc: "gobreaker only: how many failures in a row open the breaker; default: 6"},
-		{Name: "clear", Value: param.Duration(&b.streak.ClearEvery, 1, param.Day), Doc: "gobreaker only: the period at which a closed breaker resets its counts to 0; default: never"},
+		{Name: "failures", Label: "breaker failure threshold", Value: param.Int(&b.streak.Failures, 1, windowMax), Doc: "gobreaker only: how many failures in a row open the breaker; default: 6"},
+		{Name: "clear", Label: "breaker reset interval", Value: param.Duration(&b.streak.ClearEvery, 1, param.Day), Doc: "gobreaker only: the period at which a closed breaker resets its counts to 0; default: never"},
 	}
 }
 

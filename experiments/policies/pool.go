@@ -27,29 +27,29 @@ func (p *Pool) Params() []param.Param {
 	o := &p.options
 	lasts := param.Unless(func() bool { return p.maxIdle == nil || *p.maxIdle > 0 }, "max-idle is 0")
 	return []param.Param{
-		{Name: "size", Value: param.Int(&o.Size, 1, 10_000), Default: "10", Doc: "the most connections in the pool. They are opened on demand"},
-		{Name: "streams", Value: param.Int(&o.Streams, 1, slotsMax), Default: "1",
+		{Name: "size", Label: "pool size", Value: param.Int(&o.Size, 1, 10_000), Default: "10", Doc: "the most connections in the pool. They are opened on demand"},
+		{Name: "streams", Label: "streams per connection", Value: param.Int(&o.Streams, 1, slotsMax), Default: "1",
 			Doc: "the most concurrent requests on one connection; with 1, as in SQL or HTTP/1.1, the most recently used " +
 				"connection is reused first; with more, as in gRPC, the connections are used round-robin"},
-		{Name: "eager", Value: param.Bool(&o.Eager), Idle: param.Unless(func() bool { return o.Size > 1 && o.Streams <= 1 }, "`size` is 1, or `streams` is above 1, so all connections are used anyway"),
+		{Name: "eager", Label: "eager connecting", Value: param.Bool(&o.Eager), Idle: param.Unless(func() bool { return o.Size > 1 && o.Streams <= 1 }, "`size` is 1, or `streams` is above 1, so all connections are used anyway"),
 			Doc: "true: each request opens another connection until the pool is full, like HikariCP's default fixed-size pool; default: false"},
-		{Name: "order", Value: param.Choice(&o.Order, "fifo lifo random", ask.OldestFirst, ask.NewestFirst, ask.Random), Default: "fifo",
+		{Name: "order", Label: "pool queue order", Value: param.Choice(&o.Order, "fifo lifo random", ask.OldestFirst, ask.NewestFirst, ask.Random), Default: "fifo",
 			Doc: "which waiting request gets a free connection: the oldest (`fifo`), the newest (`lifo`), or a random one, as in Go's database/sql"},
-		{Name: "wait", Value: param.Duration(&o.Wait, 1, param.Day), Doc: "how long an attempt may wait for a connection; default: until its timeout"},
-		{Name: "connect", Value: param.Duration(&o.Connect, 0, param.Day), Doc: "time that a new connection takes for its handshakes; default: 0s"},
-		{Name: "idle", Value: param.Duration(&o.Idle, time.Millisecond, param.Day), Idle: lasts, Doc: "a connection closes when it has not been used for this long; default: never"},
-		{Name: "max-idle", Value: param.Maybe(&p.maxIdle, func(into *int64) param.Value { return param.Int(into, 0, 10_000) }),
+		{Name: "wait", Label: "pool wait limit", Value: param.Duration(&o.Wait, 1, param.Day), Doc: "how long an attempt may wait for a connection; default: until its timeout"},
+		{Name: "connect", Label: "connection setup time", Value: param.Duration(&o.Connect, 0, param.Day), Doc: "time that a new connection takes for its handshakes; default: 0s"},
+		{Name: "idle", Label: "connection idle timeout", Value: param.Duration(&o.Idle, time.Millisecond, param.Day), Idle: lasts, Doc: "a connection closes when it has not been used for this long; default: never"},
+		{Name: "max-idle", Label: "idle connection limit", Value: param.Maybe(&p.maxIdle, func(into *int64) param.Value { return param.Int(into, 0, 10_000) }),
 			Doc: "the most idle connections that stay open; Go's database/sql keeps 2; default: all"},
-		{Name: "max-age", Value: param.Duration(&o.MaxAge, time.Millisecond, param.Day),
+		{Name: "max-age", Label: "connection lifetime", Value: param.Duration(&o.MaxAge, time.Millisecond, param.Day),
 			Doc: "the maximum age of a connection, like SetConnMaxLifetime or HikariCP's maxLifetime. An older " +
 				"connection finishes its requests and closes. Its replacement resolves the DNS name and is " +
 				"load-balanced again. The first connections of a run have random ages; default: no limit"},
-		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day), Default: "15m",
+		{Name: "max-silence", Label: "connection silence limit", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day), Default: "15m",
 			Idle: param.Unless(func() bool { return o.Streams > 1 }, "streams is 1, so the first timeout closes a connection"),
 			Doc: "a connection with several streams closes when its requests have had no response for this long, as with " +
 				"gRPC's keepalive. The value 15m stands for TCP's own retransmission limit, which `tcp.user-timeout` " +
 				"changes. That limit is never reached if the called process is only paused"},
-		{Name: "reject-read-only", Value: param.Bool(&o.RejectReadOnly),
+		{Name: "reject-read-only", Label: "read-only rejection", Value: param.Bool(&o.RejectReadOnly),
 			Idle: param.Unless(func() bool { return !p.followsLeader }, "no connection stays open to a former primary"),
 			Doc:  "true: a connection closes when a former primary refuses a request on it, as with rejectReadOnly of Go's MySQL driver. That request fails unless it is retried; default: false"},
 	}
@@ -121,7 +121,7 @@ type query struct{ ask.Query }
 func (q *query) Params() []param.Param {
 	return []param.Param{
 		{Name: "time", Value: param.Times(&q.Time), Needed: true, Doc: "how long the query takes. The fault `slow` makes it longer"},
-		{Name: "cancel", Value: param.Bool(&q.Cancel), Default: "false",
+		{Name: "cancel", Label: "query cancellation", Value: param.Bool(&q.Cancel), Default: "false",
 			Doc: "true: the query is cancelled, with no effect, when its caller stops waiting; false: the store finishes the query, and its connection stays in use until then"},
 	}
 }

@@ -19,14 +19,14 @@ type tcp struct {
 func (t *tcp) Params() []param.Param {
 	o := &t.options
 	return []param.Param{
-		{Name: "retransmit", Value: param.Choice(&o.Off, "true false", false, true), Default: "true", Idle: t.idleOff,
+		{Name: "retransmit", Label: "TCP retransmission", Value: param.Choice(&o.Off, "true false", false, true), Default: "true", Idle: t.idleOff,
 			Doc: "false: TCP neither retransmits nor gives up, so a call without a timeout waits forever if a message is lost"},
 		{Name: "connect-timeout", Value: param.Duration(&o.ConnectTimeout, time.Millisecond, nodes.HandshakeLimit), Idle: func() string { return t.idle(o.ConnectTimeout, false) },
 			Doc: "how long an attempt to connect waits for an unresponsive machine; default: 127s, as with Linux's tcp_syn_retries"},
 		{Name: "user-timeout", Value: param.Duration(&o.UserTimeout, time.Millisecond, param.Day), Idle: func() string { return t.idle(o.UserTimeout, true) },
 			Doc: "how long a request, a handshake or keep-alive probes may stay unacknowledged, like TCP_USER_TIMEOUT; " +
 				"default: TCP gives up on a request after 924.6s, as with Linux's tcp_retries2"},
-		{Name: "keepalive", Value: param.MaybeGroup(&t.keepalive, "idle"), Idle: func() string { return t.idle(t.settings().Keepalive.Idle, true) },
+		{Name: "keepalive", Label: "TCP keep-alive", Value: param.MaybeGroup(&t.keepalive, "idle"), Idle: func() string { return t.idle(t.settings().Keepalive.Idle, true) },
 			Doc: "TCP keep-alive, like SO_KEEPALIVE. It detects a half-open connection, where the peer acknowledged the " +
 				"request and then disappeared; default: none, so such a call hangs until its timeout"},
 	}
@@ -96,9 +96,9 @@ type keepalive struct {
 func (k *keepalive) Params() []param.Param {
 	const probesMax = 127 // as in Linux
 	return []param.Param{
-		{Name: "idle", Value: param.Duration(&k.Idle, time.Second, param.Day), Default: "2h", Doc: "idle time before the first probe, like tcp_keepalive_time"},
-		{Name: "interval", Value: param.Duration(&k.Interval, time.Second, param.Day), Default: "75s", Doc: "time from an unanswered probe to the next, like tcp_keepalive_intvl"},
-		{Name: "probes", Value: param.Int(&k.Probes, 1, probesMax), Default: "9", Idle: param.Unless(func() bool { return !k.hasUserTimeout }, "`user-timeout` overrides it"),
+		{Name: "idle", Label: "keep-alive idle time", Value: param.Duration(&k.Idle, time.Second, param.Day), Default: "2h", Doc: "idle time before the first probe, like tcp_keepalive_time"},
+		{Name: "interval", Label: "keep-alive interval", Value: param.Duration(&k.Interval, time.Second, param.Day), Default: "75s", Doc: "time from an unanswered probe to the next, like tcp_keepalive_intvl"},
+		{Name: "probes", Label: "keep-alive probes", Value: param.Int(&k.Probes, 1, probesMax), Default: "9", Idle: param.Unless(func() bool { return !k.hasUserTimeout }, "`user-timeout` overrides it"),
 			Doc: "how many unanswered probes close the connection, like tcp_keepalive_probes. `user-timeout` overrides this limit"},
 	}
 }

@@ -71,29 +71,29 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
 			Doc: "number of machines, across which the keys are sharded"},
-		{Name: "ring", Idle: param.Unless(func() bool { return o.Machines() > 2 }, "there are fewer than three machines"), Value: param.Bool(&o.ring),
+		{Name: "ring", Label: "hash ring", Idle: param.Unless(func() bool { return o.Machines() > 2 }, "there are fewer than three machines"), Value: param.Bool(&o.ring),
 			Doc: "true: all clients move the keys of a failed machine to the next machine, as on a hash ring. " +
 				"Default: each calling machine picks a substitute at random, so one caller may not see another's writes"},
-		{Name: "edge", Idle: param.Unless(func() bool { return len(o.Replicas) > 1 }, "all machines are at one site"), Value: param.Bool(&o.edge),
+		{Name: "edge", Label: "edge caching", Idle: param.Unless(func() bool { return len(o.Replicas) > 1 }, "all machines are at one site"), Value: param.Bool(&o.edge),
 			Doc: "true: clients use the cache machines at their own site, as in a CDN. Each site caches a key separately. " +
 				"If a site has no cache machines, or they fail, its clients use those with the lowest mean latency. Default: each key is on one machine, which all sites use"},
-		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the backing store, and the policies for calls to it"},
-		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "maximum number of keys per machine; adding another key evicts the least recently used one"},
-		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live of a cached value, counted from when the cache requested it from the store; default: until the key is evicted, purged, or written through this cache machine"},
-		{Name: "jitter", Value: param.Duration(&o.Jitter, 0, param.Day), Default: "0s", Doc: "each time to live is shortened at random by up to this much, so that values do not expire together"},
-		{Name: "write", Value: param.Choice(&o.Update, "invalidate update", false, true), Default: "invalidate",
+		{Name: "calls", Label: "backing store", Value: param.Systems(&o.calls), Doc: "the backing store, and the policies for calls to it"},
+		{Name: "size", Label: "cache size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "maximum number of keys per machine; adding another key evicts the least recently used one"},
+		{Name: "ttl", Label: "TTL", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live of a cached value, counted from when the cache requested it from the store; default: until the key is evicted, purged, or written through this cache machine"},
+		{Name: "jitter", Label: "TTL jitter", Value: param.Duration(&o.Jitter, 0, param.Day), Default: "0s", Doc: "each time to live is shortened at random by up to this much, so that values do not expire together"},
+		{Name: "write", Label: "write policy", Value: param.Choice(&o.Update, "invalidate update", false, true), Default: "invalidate",
 			Doc: "what a write does to the cached value; invalidate: the key is removed (write-around); update: the new value is cached (write-through)"},
-		{Name: "single-flight", Value: param.Bool(&o.SingleFlight), Default: "false", Doc: "true: concurrent misses on the same key share one request to the store (request coalescing). That request continues even if the first reader gives up; " +
+		{Name: "single-flight", Label: "request coalescing", Value: param.Bool(&o.SingleFlight), Default: "false", Doc: "true: concurrent misses on the same key share one request to the store (request coalescing). That request continues even if the first reader gives up; " +
 			"false: each miss sends its own request"},
-		{Name: "stale-if-error", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long an expired value may still be served if the store is unavailable. " +
+		{Name: "stale-if-error", Label: "stale-if-error time", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long an expired value may still be served if the store is unavailable. " +
 			"If the store hangs, this helps only if the call to it has a `timeout` shorter than the client's deadline. Default: disabled"},
-		{Name: "stale-while-revalidate", Value: param.Duration(&o.StaleWhileRevalidate, 1, param.Day),
+		{Name: "stale-while-revalidate", Label: "revalidation window", Value: param.Duration(&o.StaleWhileRevalidate, 1, param.Day),
 			Doc: "how long an expired value is still served while the cache refreshes it in the background. Such a read counts as a hit. " +
 				"Clients' deadlines do not cancel the refresh; default: disabled"},
-		{Name: "purge", Value: param.Times(&o.Purge),
+		{Name: "purge", Label: "purge delay", Value: param.Times(&o.Purge),
 			Doc: "delay between a write through one cache machine and the purge messages that it sends to invalidate the key on the others. Network latency comes on top. " +
 				"A purge is resent every second until it is acknowledged, but is lost if its sender crashes. Writes that bypass the cache purge nothing. Default: no purges"},
-		{Name: "leases", Value: param.Choice(&o.Unleased, "true false", false, true), Default: "true",
+		{Name: "leases", Label: "cache leases", Value: param.Choice(&o.Unleased, "true false", false, true), Default: "true",
 			Doc: "true: if a key is purged or written through a cache machine while that machine is fetching it, the stale fetched value is not cached; false: the stale value is cached, as in a simple cache, and served until it expires"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),

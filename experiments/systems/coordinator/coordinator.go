@@ -66,31 +66,31 @@ type options struct {
 func (o *options) Params() []param.Param {
 	s, unasked := &o.server, param.Unless(func() bool { return o.asked > 0 }, "no primary requests its own session timeout")
 	return append(o.raftParams(), []param.Param{
-		{Name: "session", Value: param.Duration(&o.session, time.Millisecond, param.Day), Default: "10s", Idle: o.withoutSessions,
+		{Name: "session", Label: "session timeout", Value: param.Duration(&o.session, time.Millisecond, param.Day), Default: "10s", Idle: o.withoutSessions,
 			Doc: "the session timeout, from 2 to 20 ticks. A client pings after a third of the timeout, and disconnects after two thirds " +
 				"without a response. A new leader restarts the timeouts of all sessions"},
-		{Name: "session-min", Value: param.Duration(&o.sessionMin, time.Millisecond, param.Day), Idle: unasked,
+		{Name: "session-min", Label: "shortest session timeout", Value: param.Duration(&o.sessionMin, time.Millisecond, param.Day), Idle: unasked,
 			Doc: "the shortest session timeout granted to a system of kind `primary` that sets its own `session` (ZooKeeper's " +
 				"minSessionTimeout). Default: no limit"},
-		{Name: "session-max", Value: param.Duration(&o.sessionMax, time.Millisecond, param.Day), Idle: unasked,
+		{Name: "session-max", Label: "longest session timeout", Value: param.Duration(&o.sessionMax, time.Millisecond, param.Day), Idle: unasked,
 			Doc: "the longest session timeout granted to a system of kind `primary` that sets its own `session` (ZooKeeper's " +
 				"maxSessionTimeout). Default: no limit"},
-		{Name: "tick", Value: param.Duration(&s.Tick, time.Millisecond, param.Day), Default: "2s", Doc: "how often the leader checks for expired " +
+		{Name: "tick", Label: "tick length", Value: param.Duration(&s.Tick, time.Millisecond, param.Day), Default: "2s", Doc: "how often the leader checks for expired " +
 			"sessions (ZooKeeper's tickTime). Followers report live sessions twice per tick. With `timing: zookeeper`, the leader also sends two " +
 			"heartbeats per tick"},
-		{Name: "timing", Value: param.Choice(&s.Connected, "raft zookeeper", false, true),
+		{Name: "timing", Label: "leader failure detection", Value: param.Choice(&s.Connected, "raft zookeeper", false, true),
 			Doc: "how the servers detect a failed leader; `raft`: by the timeout in `election`; `zookeeper`: after `tick` × `sync-limit` " +
 				"if the leader is unresponsive, and at once if it is killed, because its connections close. With `zookeeper`, an election takes 200ms " +
 				"plus three round trips, and a server that loses its leader disconnects its clients, whose sessions stay valid. Default: raft"},
 		{Name: "sync-limit", Value: param.Int(&o.syncLimit, 1, 1000), Idle: o.withoutSyncLimit,
 			Doc: "with `timing: zookeeper`; the number of ticks without contact after which a follower drops its leader, and a leader " +
 				"drops its followers (ZooKeeper's syncLimit). Default: 5, as in ZooKeeper's sample configuration"},
-		{Name: "reads", Value: param.Choice(&o.read, "local sync", protocol.Get, protocol.SyncGet), Default: "local",
+		{Name: "reads", Label: "read mode", Value: param.Choice(&o.read, "local sync", protocol.Get, protocol.SyncGet), Default: "local",
 			Doc: "how reads from workloads are served; `local`: from the data of the contacted server, which may be stale but is never " +
 				"older than what that user has already seen; `sync`: through the replicated log, which is linearizable"},
-		{Name: "read-cost", Value: param.Duration(&s.ReadCost, 0, time.Minute), Default: "0s", Idle: o.withoutLocalReads, Doc: "CPU time of a local read on its server"},
-		{Name: "write-cost", Value: param.Duration(&s.WriteCost, 0, time.Minute), Default: "0s", Doc: "CPU time of a write on the leader"},
-		{Name: "copy-cost", Value: param.Duration(&s.CopyCost, 0, time.Minute), Default: "0s", Idle: o.alone, Doc: "additional CPU time of a write on the leader " +
+		{Name: "read-cost", Label: "CPU time per read", Value: param.Duration(&s.ReadCost, 0, time.Minute), Default: "0s", Idle: o.withoutLocalReads, Doc: "CPU time of a local read on its server"},
+		{Name: "write-cost", Label: "CPU time per write", Value: param.Duration(&s.WriteCost, 0, time.Minute), Default: "0s", Doc: "CPU time of a write on the leader"},
+		{Name: "copy-cost", Label: "CPU time per follower", Value: param.Duration(&s.CopyCost, 0, time.Minute), Default: "0s", Idle: o.alone, Doc: "additional CPU time of a write on the leader " +
 			"for each follower, on top of `write-cost`"},
 		{Name: "defect", Value: param.Choice(&s.Defect, "none kept-clocks any-server late-notices", protocol.NoDefect, protocol.KeptClocks, protocol.AnyServer, protocol.LateNotices), Default: "none",
 			Idle: param.Unless(func() bool { return s.Defect != protocol.AnyServer || o.read != protocol.SyncGet || o.dialled }, "reads is sync, so no server serves reads from "+

@@ -58,7 +58,7 @@ func (o *workerOptions) Params() []param.Param {
 			Doc: "what the workers use the coordinator for; `lock`: they take turns holding a lock, for one job each; `election`: the " +
 				"holder keeps the lock as the leader; `membership`: each worker registers, watches the list of members, and serves requests while it is " +
 				"connected"},
-		{Name: "job", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with " +
+		{Name: "job", Label: "job length", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with " +
 			"`recipe: membership`, the time between two checks for missed membership changes"},
 		{Name: "fencing", Value: param.Bool(&o.storage.Fencing), Default: "true", Idle: param.Unless(func() bool { return w.Recipe != protocol.Joining }, "the recipe membership has no lock and no storage"), Doc: "whether the storage rejects a fencing token " +
 			"lower than the highest that it has seen. With `false`, it accepts requests from any worker that believes it holds the lock"},

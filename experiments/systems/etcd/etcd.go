@@ -85,7 +85,7 @@ func (o *options) Params() (params []param.Param) {
 		}
 		params = append(params, p)
 	}
-	return append(params, param.Param{Name: "forward", Value: param.Bool(&o.Host.Forward), Default: "true",
+	return append(params, param.Param{Name: "forward", Label: "request forwarding", Value: param.Bool(&o.Host.Forward), Default: "true",
 		Doc: "whether followers forward requests to the leader, as in etcd. Every voter then serves clients, and responds once it has " +
 			"applied the entry itself. A forwarded write that is lost times out after 5s plus two election timeouts. With `false`, followers " +
 			"redirect clients to the leader, as in the kind `raft`"})

@@ -44,25 +44,25 @@ func (o *options) Params() []param.Param {
 	copied := param.Unless(func() bool { return o.erasure == nil || o.erasure.share < 1 }, "all files are erasure-coded")
 	random := param.Unless(func() bool { return o.Text == "" }, "`text` is set, which provides the only file and determines its size")
 	return append([]param.Param{
-		{Name: "machines", Synonyms: []param.Synonym{{Name: "datanodes"}}, Value: param.Places(&o.Replicas), Doc: "DataNodes, by site or region; default: all machines of all sites"},
-		{Name: "disks", Value: param.Int(&o.disks, 1, disksMax), Default: "1", Doc: "disks of each DataNode"},
-		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Default: "100MB/s", Doc: "sequential speed of one disk, which all its reads and writes share"},
-		{Name: "capacity", Value: param.Size(&o.Capacity), Doc: "capacity of one disk, such as 8TB; a full DataNode gets no more blocks; default: no limit"},
+		{Name: "machines", Label: "DataNodes", Synonyms: []param.Synonym{{Name: "datanodes"}}, Value: param.Places(&o.Replicas), Doc: "DataNodes, by site or region; default: all machines of all sites"},
+		{Name: "disks", Label: "disks per DataNode", Value: param.Int(&o.disks, 1, disksMax), Default: "1", Doc: "disks of each DataNode"},
+		{Name: "transfer", Label: "disk speed", Value: param.Bandwidth(&o.transfer), Default: "100MB/s", Doc: "sequential speed of one disk, which all its reads and writes share"},
+		{Name: "capacity", Label: "disk capacity", Value: param.Size(&o.Capacity), Doc: "capacity of one disk, such as 8TB; a full DataNode gets no more blocks; default: no limit"},
 		{Name: "files", Value: param.Int(&o.Files, 0, blocksMax), Default: "100", Idle: random,
 			Doc: "number of files that exist when the run begins; workloads address them as keys 0, 1, 2 and so on"},
-		{Name: "size", Value: param.Size(&o.FileSize), Default: "1MiB", Idle: random, Doc: "size of each file"},
-		{Name: "text", Value: param.File(&o.textFile, &o.Text),
+		{Name: "size", Label: "file size", Value: param.Size(&o.FileSize), Default: "1MiB", Idle: random, Doc: "size of each file"},
+		{Name: "text", Label: "input text", Value: param.File(&o.textFile, &o.Text),
 			Doc: "a text file to store, so that a `mapreduce` job can compute a real result from it. It may have at most 4 MiB, and must be in the " +
 				"scenario's folder or in its top-level `files`. It is the only file at the start, with key 0; default: files contain random bytes"},
-		{Name: "block", Value: param.Size(&o.BlockSize), Default: "128MiB", Idle: param.Unless(func() bool { return o.settings().FileSize > min(o.BlockSize, 128<<20) }, "a file fits into one block: set size"),
+		{Name: "block", Label: "block size", Value: param.Size(&o.BlockSize), Default: "128MiB", Idle: param.Unless(func() bool { return o.settings().FileSize > min(o.BlockSize, 128<<20) }, "a file fits into one block: set size"),
 			Doc: "block size, or with erasure coding the size of each fragment (dfs.blocksize)"},
-		{Name: "copies", Value: param.Int(&o.Copies, 1, 512), Default: "3", Idle: copied, Doc: "replication factor: the number of replicas of each block (dfs.replication)"},
-		{Name: "minimum", Value: param.Int(&o.Minimum, 1, 512), Default: "1", Idle: copied,
+		{Name: "copies", Label: "replication factor", Value: param.Int(&o.Copies, 1, 512), Default: "3", Idle: copied, Doc: "replication factor: the number of replicas of each block (dfs.replication)"},
+		{Name: "minimum", Label: "minimum replicas", Value: param.Int(&o.Minimum, 1, 512), Default: "1", Idle: copied,
 			Doc: "how many replicas of a block must be stored for a write to succeed. Safe mode waits for the same number (dfs.namenode.replication.min)"},
-		{Name: "erasure", Value: param.MaybeGroup(&o.erasure, ""),
+		{Name: "erasure", Label: "erasure code", Value: param.MaybeGroup(&o.erasure, ""),
 			Doc: "store files with Reed–Solomon erasure coding instead of replication. Each block " +
 				"becomes data and parity fragments on different DataNodes; default: no erasure coding"},
-		{Name: "placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
+		{Name: "placement", Label: "replica placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
 			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
 				"as many racks as possible; `random`: ignoring racks. Erasure-coded fragments use `spread` unless this is `random`. Zones are ignored"},
 		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters", automatic, realBytes, counters), Default: "auto",
@@ -77,24 +77,24 @@ func (o *options) Params() []param.Param {
 
 func (o *options) repairParams() []param.Param {
 	return []param.Param{
-		{Name: "heartbeat", Value: param.Duration(&o.Heartbeat, time.Millisecond, param.Day), Default: "3s", Doc: "time between a DataNode's heartbeats. The NameNode schedules re-replication equally often"},
-		{Name: "recheck", Value: param.Duration(&o.Recheck, time.Millisecond, param.Day), Default: "5m",
+		{Name: "heartbeat", Label: "heartbeat interval", Value: param.Duration(&o.Heartbeat, time.Millisecond, param.Day), Default: "3s", Doc: "time between a DataNode's heartbeats. The NameNode schedules re-replication equally often"},
+		{Name: "recheck", Label: "recheck interval", Value: param.Duration(&o.Recheck, time.Millisecond, param.Day), Default: "5m",
 			Doc: "how often the NameNode checks for dead DataNodes. It declares a DataNode dead after 2 × `recheck` + 10 × " +
 				"`heartbeat` without a heartbeat, which is 630s by default (dfs.namenode.heartbeat.recheck-interval)"},
-		{Name: "stale", Value: param.Duration(&o.Stale, time.Millisecond, param.Day),
+		{Name: "stale", Label: "stale node timeout", Value: param.Duration(&o.Stale, time.Millisecond, param.Day),
 			Doc: "reads and writes avoid a DataNode that has sent no heartbeat for this long, such as 30s. The NameNode then also checks for dead DataNodes " +
 				"this often (dfs.namenode.avoid.read.stale.datanode, and the same for writes); default: a DataNode is used until it is declared dead"},
-		{Name: "streams", Value: param.Int(&o.Streams, 1, 10_000), Default: "2",
+		{Name: "streams", Label: "re-replication streams", Value: param.Int(&o.Streams, 1, 10_000), Default: "2",
 			Doc: "how many replicas a DataNode sends concurrently for re-replication " +
 				"(dfs.namenode.replication.max-streams). For urgent blocks, twice as many transfers may be queued"},
-		{Name: "work", Value: param.Int(&o.Work, 1, 10_000), Default: "2",
+		{Name: "work", Label: "re-replication work", Value: param.Int(&o.Work, 1, 10_000), Default: "2",
 			Doc: "how many blocks per live DataNode the NameNode considers each time it schedules " +
 				"re-replication (dfs.namenode.replication.work.multiplier.per.iteration)"},
-		{Name: "copy-speed", Value: param.Bandwidth(&o.CopySpeed), Doc: "bandwidth limit for each re-replication transfer; default, or 0B/s: no limit"},
-		{Name: "copy-timeout", Value: param.Duration(&o.CopyTimeout, time.Millisecond, param.Day), Default: "5m",
+		{Name: "copy-speed", Label: "re-replication speed", Value: param.Bandwidth(&o.CopySpeed), Doc: "bandwidth limit for each re-replication transfer; default, or 0B/s: no limit"},
+		{Name: "copy-timeout", Label: "re-replication timeout", Value: param.Duration(&o.CopyTimeout, time.Millisecond, param.Day), Default: "5m",
 			Doc: "the NameNode reschedules a re-replication that has not finished within this time. It also " +
 				"checks for overdue transfers this often (dfs.namenode.reconstruction.pending.timeout-sec)"},
-		{Name: "scan", Value: param.Duration(&o.Scan, time.Millisecond, 10*year), Default: "21d", Idle: param.Unless(o.real, "replicas hold no real data, so they have no checksums"),
+		{Name: "scan", Label: "block scan interval", Value: param.Duration(&o.Scan, time.Millisecond, 10*year), Default: "21d", Idle: param.Unless(o.real, "replicas hold no real data, so they have no checksums"),
 			Doc: "how often a DataNode's block scanner verifies the checksums of all its replicas (dfs.datanode.scan.period.hours)"},
 	}
 }
@@ -102,32 +102,32 @@ func (o *options) repairParams() []param.Param {
 func (o *options) nameNodeParams() []param.Param {
 	f, pair := &o.Failover, param.Unless(o.paired, "there is one NameNode: for two, name a coordinator")
 	return []param.Param{
-		{Name: "namenodes", Value: param.Places(&o.nameNodes),
+		{Name: "namenodes", Label: "NameNodes", Value: param.Places(&o.nameNodes),
 			Doc: "where the NameNodes run, on machines in addition to the DataNodes. Default: one at " +
 				"the first site, or with `coordinator` one at each of the first two sites"},
 		{Name: "safe-mode", Value: param.Group(&o.safeMode, "threshold"), Default: "99.9%",
 			Doc: "after a restart, the NameNode rejects writes and schedules no re-replication until DataNodes have reported enough blocks"},
-		{Name: "startup", Value: param.Maybe(&o.startup, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
+		{Name: "startup", Label: "NameNode startup time", Value: param.Maybe(&o.startup, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
 			Doc: "how long a restarted NameNode takes to load its namespace image (fsimage); by default 5s per million blocks"},
 		{Name: "coordinator", Value: param.Text(&o.coordinator),
 			Doc: "enables NameNode high availability. Give the name of a system of kind `coordinator`, which elects the active one " +
 				"of two NameNodes. Each NameNode has a failover controller (ZKFC) on its machine; default: a single NameNode"},
-		{Name: "journalnodes", Value: param.Places(&o.journalNodes),
+		{Name: "journalnodes", Label: "JournalNodes", Value: param.Places(&o.journalNodes),
 			Doc: "where the JournalNodes run, which store the shared edit log. Requires `coordinator`; by default there are three, spread over the sites"},
-		{Name: "roll", Value: param.Duration(&o.Roll, time.Millisecond, param.Day), Default: "2m", Idle: pair,
+		{Name: "roll", Label: "edit log roll interval", Value: param.Duration(&o.Roll, time.Millisecond, param.Day), Default: "2m", Idle: pair,
 			Doc: "how often the NameNode starts a new segment of the edit log. A " +
 				"JournalNode that has missed edits receives no more until the next segment"},
-		{Name: "health", Value: param.Group(&o.health, "timeout"), Default: "45s", Idle: pair, Doc: "the health check that each failover controller (ZKFC) runs on its NameNode"},
-		{Name: "takeover", Value: param.Duration(&f.Takeover, 0, param.Day), Default: "0s", Idle: pair,
+		{Name: "health", Label: "health check", Value: param.Group(&o.health, "timeout"), Default: "45s", Idle: pair, Doc: "the health check that each failover controller (ZKFC) runs on its NameNode"},
+		{Name: "takeover", Label: "standby catch-up time", Value: param.Duration(&f.Takeover, 0, param.Day), Default: "0s", Idle: pair,
 			Doc: "how long the standby NameNode takes to catch up on the edit log in a failover, after fencing"},
 		{Name: "fencing", Value: param.Choice(&f.Fencing, "ask ssh ssh-only none", protocol.Ask, protocol.SSH, protocol.SSHOnly, protocol.NoFencing), Default: "ask", Idle: pair,
 			Doc: "how the failover controller fences the old NameNode. `ask`: request that it step down, then proceed " +
 				"regardless, after 5s if the NameNode hangs or 40s if its machine is unreachable (shell(/bin/true)). " +
 				"`ssh`: if it has not stepped down, also try for up to 30s to kill it, then proceed regardless. `ssh-only`: like `ssh`, but proceed only if " +
 				"it stepped down or was killed (sshfence alone). `none`: rely on the coordinator's lock alone, which real HDFS does not allow"},
-		{Name: "epochs", Value: param.Bool(&o.epochs), Default: "true", Idle: pair,
+		{Name: "epochs", Label: "epoch fencing", Value: param.Bool(&o.epochs), Default: "true", Idle: pair,
 			Doc: "JournalNodes reject edits from a NameNode with an old epoch, which fences it; `false`: they accept all edits, as a shared folder would"},
-		{Name: "restart", Value: param.Duration(&o.restart, 0, year), Default: "10s", Idle: pair, Doc: "how long a NameNode stays down after it has aborted or was killed by fencing"},
+		{Name: "restart", Label: "NameNode restart time", Value: param.Duration(&o.restart, 0, year), Default: "10s", Idle: pair, Doc: "how long a NameNode stays down after it has aborted or was killed by fencing"},
 	}
 }
 
@@ -138,13 +138,13 @@ type erasure struct {
 
 func (e *erasure) Params() []param.Param {
 	return []param.Param{
-		{Name: "data", Value: param.Int(&e.data, 1, 254), Default: "6",
+		{Name: "data", Label: "data fragments", Value: param.Int(&e.data, 1, 254), Default: "6",
 			Doc: "number of data fragments per erasure-coded block. Any set of that many fragments is enough to read the block"},
-		{Name: "parity", Value: param.Int(&e.parity, 1, 254), Default: "3",
+		{Name: "parity", Label: "parity fragments", Value: param.Int(&e.parity, 1, 254), Default: "3",
 			Doc: "number of parity fragments per erasure-coded block. The block survives the loss of that many fragments"},
-		{Name: "write", Value: param.Int(&e.write, 1, 255),
+		{Name: "write", Label: "fragments per write", Value: param.Int(&e.write, 1, 255),
 			Doc: "how many fragments of a block must be stored for a write to succeed, from `data` to `data` + `parity`; default: `data`, as in HDFS"},
-		{Name: "share", Value: param.Share(&e.share), Default: "100%",
+		{Name: "share", Label: "share of coded files", Value: param.Share(&e.share), Default: "100%",
 			Doc: "share of the files that are erasure-coded, spread evenly over the keys; the other files are replicated"},
 	}
 }
@@ -158,7 +158,7 @@ func (s *safeMode) Params() []param.Param {
 	return []param.Param{
 		{Name: "threshold", Value: param.Share(&s.threshold), Default: "99.9%", Doc: "share of the blocks that DataNodes must report before the NameNode can leave safe mode"},
 		{Name: "extension", Value: param.Duration(&s.extension, 0, param.Day), Default: "30s", Doc: "how long the NameNode stays in safe mode after `threshold` is reached"},
-		{Name: "longest", Value: param.Duration(&s.longest, time.Millisecond, year), Doc: "an operator forces the NameNode out of safe mode after this time; default: never"},
+		{Name: "longest", Label: "safe mode time limit", Value: param.Duration(&s.longest, time.Millisecond, year), Doc: "an operator forces the NameNode out of safe mode after this time; default: never"},
 	}
 }
 

@@ -60,18 +60,18 @@ func (o *options) Params() []param.Param {
 	return o.Around(
 		param.Param{Name: "stock", Value: param.Maybe(&o.Stock, func(n *int64) param.Value { return param.Int(n, 0, 1e12) }),
 			Doc: "how many units of each key (item) are in stock. Once all are taken, the item is sold out, and it is never restocked; default: no limit"},
-		param.Param{Name: "service", Value: param.Times(&o.Service),
+		param.Param{Name: "service", Label: "service time", Value: param.Times(&o.Service),
 			Doc: "how long a request is processed before it takes effect. Any number of requests can run " +
 				"concurrently. A request with a known idempotency key takes no time; default: no time"},
-		param.Param{Name: "declines", Value: param.Share(&o.Declines), Default: "0%",
+		param.Param{Name: "declines", Label: "decline rate", Value: param.Share(&o.Declines), Default: "0%",
 			Doc: "share of the operations that the ledger declines, like a declined credit card. Their " +
 				"retries are declined too. A compensation, such as a refund, is never declined"},
-		param.Param{Name: "errors", Value: param.Share(&o.Errors), Default: "0%",
+		param.Param{Name: "errors", Label: "error rate", Value: param.Share(&o.Errors), Default: "0%",
 			Doc: "share of the attempts, including compensations, that fail without taking effect. The caller cannot tell whether the attempt took effect"},
 		param.Param{Name: "idempotency", Value: param.MaybeGroup(&o.keys, "retention"),
 			Doc: "store each response under an idempotency key, and replay it for later " +
 				"requests with the same key; default: every request is treated as new"},
-		param.Param{Name: "undo", Value: param.Maybe(&o.undo, func(u *protocol.Undo) param.Value {
+		param.Param{Name: "undo", Label: "compensation mode", Value: param.Maybe(&o.undo, func(u *protocol.Undo) param.Value {
 			return param.Choice(u, "blind matched fenced", protocol.Blind, protocol.Matched, protocol.Fenced)
 		}),
 			Doc: "how a compensation, such as a refund, is handled. `blind`: always give a unit back, " +
@@ -85,13 +85,13 @@ type keys struct{ protocol.Keys }
 
 func (k *keys) Params() []param.Param {
 	return []param.Param{
-		{Name: "retention", Value: param.Duration(&k.Retention, time.Millisecond, 365*param.Day), Default: "24h",
+		{Name: "retention", Label: "idempotency key retention", Value: param.Duration(&k.Retention, time.Millisecond, 365*param.Day), Default: "24h",
 			Idle: param.Unless(func() bool { return k.Scope != protocol.PerAttempt }, "with `per: attempt`, no idempotency key is ever reused"),
 			Doc:  "how long an idempotency key is kept after its first response. A retry that arrives later is treated as a new request"},
-		{Name: "per", Value: param.Choice(&k.Scope, "request attempt user", protocol.PerRequest, protocol.PerAttempt, protocol.PerUser), Default: "request",
+		{Name: "per", Label: "idempotency key scope", Value: param.Choice(&k.Scope, "request attempt user", protocol.PerRequest, protocol.PerAttempt, protocol.PerUser), Default: "request",
 			Doc: "how callers generate idempotency keys. `request`: one key for a request and all its retries; `attempt`: a " +
 				"new key for each retry; `user`: one key for all requests of a user. The last two are common mistakes"},
-		{Name: "compare", Value: param.Choice(&k.Unchecked, "true false", false, true), Default: "true",
+		{Name: "compare", Label: "request comparison", Value: param.Choice(&k.Unchecked, "true false", false, true), Default: "true",
 			Idle: param.Unless(func() bool { return k.Scope == protocol.PerUser }, "different requests share an idempotency key only with `per: user`"),
 			Doc:  "what happens when a different request reuses an idempotency key. `true`: it is declined; `false`: it receives the stored response, and has no effect"},
 	}

@@ -27,27 +27,27 @@ func (g *group) Params() []param.Param {
 		{Name: "consumers", Value: param.Places(&g.consumers), Doc: "the consumer machines, which divide the partitions among them. They are separate from the brokers, and each handles one record at a time; " +
 			"default: one, at the first site of the brokers"},
 		{Name: "calls", Value: param.Systems(&g.calls), Doc: "the system that a consumer calls for each record, and the policies for that call; default: none"},
-		{Name: "service", Value: param.Times(&g.Service), Doc: "how long a consumer takes to process a record, before it makes any call; default: no time"},
-		{Name: "commit", Value: param.Choice(&g.Commit, "auto after before", protocol.CommitAuto, protocol.CommitAfter, protocol.CommitBefore), Default: "auto",
+		{Name: "service", Label: "service time", Value: param.Times(&g.Service), Doc: "how long a consumer takes to process a record, before it makes any call; default: no time"},
+		{Name: "commit", Label: "offset commit mode", Value: param.Choice(&g.Commit, "auto after before", protocol.CommitAuto, protocol.CommitAfter, protocol.CommitBefore), Default: "auto",
 			Doc: "when a consumer commits its offsets; auto: at the first poll after each `commit-interval`, for the records handled so far; " +
 				"after: after handling the records of each poll; before: before handling them. " +
 				"A consumer crash repeats records with `auto` and `after`, and loses records with `before`"},
 		{Name: "commit-interval", Value: span(&g.CommitInterval), Default: "5s", Idle: param.Unless(func() bool { return g.Commit == protocol.CommitAuto }, "commit is not auto"),
 			Doc: "auto.commit.interval.ms: how often a consumer commits the offsets of the records that it has handled"},
-		{Name: "poll-records", Value: param.Int(&g.PollRecords, 1, 1_000_000), Default: "500", Doc: "max.poll.records: how many records one poll returns at most"},
-		{Name: "poll-interval", Value: span(&g.PollInterval), Default: "5m",
+		{Name: "poll-records", Label: "records per poll", Value: param.Int(&g.PollRecords, 1, 1_000_000), Default: "500", Doc: "max.poll.records: how many records one poll returns at most"},
+		{Name: "poll-interval", Label: "poll interval limit", Value: span(&g.PollInterval), Default: "5m",
 			Doc: "max.poll.interval.ms: a consumer that takes longer than this to handle the records of one poll leaves the group. It finishes these records, but cannot commit their offsets"},
-		{Name: "session", Value: span(&g.Session), Default: "45s", Doc: "session.timeout.ms: how long a consumer can go without a heartbeat before its partitions are reassigned"},
-		{Name: "heartbeat", Value: span(&g.Heartbeat), Default: "3s", Doc: "heartbeat.interval.ms: how often a consumer sends a heartbeat, which renews its session and tells it about any rebalance"},
-		{Name: "initial-delay", Value: param.Duration(&g.InitialDelay, 0, param.Day), Default: "3s",
+		{Name: "session", Label: "session timeout", Value: span(&g.Session), Default: "45s", Doc: "session.timeout.ms: how long a consumer can go without a heartbeat before its partitions are reassigned"},
+		{Name: "heartbeat", Label: "heartbeat interval", Value: span(&g.Heartbeat), Default: "3s", Doc: "heartbeat.interval.ms: how often a consumer sends a heartbeat, which renews its session and tells it about any rebalance"},
+		{Name: "initial-delay", Label: "initial rebalance delay", Value: param.Duration(&g.InitialDelay, 0, param.Day), Default: "3s",
 			Doc: "group.initial.rebalance.delay.ms: after the first consumer joins an empty group, how long the group waits for more before it assigns partitions"},
 		{Name: "offset-reset", Value: param.Choice(&g.Latest, "earliest latest", false, true),
 			Doc: "auto.offset.reset: where a consumer resumes if its next record has expired, or the committed offsets are lost; earliest: at the oldest retained record; " +
 				"latest: at the end of the log, which loses its whole backlog. With either value, a new group starts at the first record of the run; default: earliest"},
-		{Name: "on-failure", Value: param.Choice(&g.Skip, "retry skip", false, true), Default: "retry", Idle: calls,
+		{Name: "on-failure", Label: "action on failure", Value: param.Choice(&g.Skip, "retry skip", false, true), Default: "retry", Idle: calls,
 			Doc: "what a consumer does when its call for a record fails; retry: it polls the record again, without limit, which blocks the partition; " +
 				"skip: it moves on, and the group loses the record"},
-		{Name: "backoff", Value: span(&g.Backoff), Default: "1s", Idle: param.Unless(func() bool { return len(g.calls) > 0 && !g.Skip }, "no record is polled again after a failed call"),
+		{Name: "backoff", Label: "consumer backoff", Value: span(&g.Backoff), Default: "1s", Idle: param.Unless(func() bool { return len(g.calls) > 0 && !g.Skip }, "no record is polled again after a failed call"),
 			Doc: "how long a consumer waits after a failed call, before it polls again"},
 	}
 }
@@ -60,7 +60,7 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that a consumer calls for each record; default: write; if the system has no `write`, its first operation"},
+		{Name: "do", Label: "operation", Value: param.Text(&c.verb), Doc: "the operation or endpoint that a consumer calls for each record; default: write; if the system has no `write`, its first operation"},
 	}, c.Policies.Params()...)
 }
 

@@ -49,15 +49,15 @@ func (o *options) ofCluster() []param.Param {
 		{Name: "brokers", Value: param.Places(&o.brokers), Doc: "the machines that store the partitions; default: all machines of all sites"},
 		{Name: "partitions", Value: param.Int(&o.partitions, 1, partitionsMax), Default: "1",
 			Doc: "number of partitions in the topic. A hash of a record's key selects the partition, so give the workload several keys. Records are ordered only within a partition"},
-		{Name: "replicas", Value: param.Int(&o.replicas, 1, replicasMax),
+		{Name: "replicas", Label: "replication factor", Value: param.Int(&o.replicas, 1, replicasMax),
 			Doc: "replication factor: how many brokers store each partition. Replicas are spread across as many zones and sites as possible; default: 3, or all brokers if there are fewer"},
 		{Name: "offset-replicas", Value: param.Int(&o.offsetReplicas, 1, replicasMax), Idle: o.unread,
 			Doc: "offsets.topic.replication.factor: how many brokers store the committed offsets. " +
 				"While the offsets partition has no leader, no consumer group can commit or rebalance; " +
 				"default: the value of `replicas`, but at least 3 if there are enough brokers"},
-		{Name: "min-insync", Value: param.Int(&l.MinInSync, 1, replicasMax), Default: "1",
+		{Name: "min-insync", Label: "minimum in-sync replicas", Value: param.Int(&l.MinInSync, 1, replicasMax), Default: "1",
 			Doc: "min.insync.replicas: the minimum number of in-sync replicas for a commit. With fewer, nothing is committed, and the leader rejects records sent with `acks: all`"},
-		{Name: "lag-time", Value: span(&l.LagTime), Default: "30s", Idle: replicated,
+		{Name: "lag-time", Label: "in-sync lag limit", Value: span(&l.LagTime), Default: "30s", Idle: replicated,
 			Doc: "replica.lag.time.max.ms: a follower that has not caught up for this long is removed from the in-sync replicas (ISR). The leader checks twice per `lag-time`"},
 		{Name: "unclean-election", Value: param.Bool(&l.Unclean), Default: "false", Idle: replicated,
 			Doc: "unclean.leader.election.enable: an out-of-sync replica may become leader. This happens only if no replica with all committed records is up. " +
@@ -66,23 +66,23 @@ func (o *options) ofCluster() []param.Param {
 			Doc: "true: use Kafka's eligible leader replicas (ELR). " +
 				"If a replica's removal leaves fewer than `min-insync` replicas in sync, it can still become leader, unless it restarts. " +
 				"If no eligible replica is left, the last known leader is elected; false: the last in-sync replica becomes leader, even if it has lost data"},
-		{Name: "retention", Value: param.Duration(&l.Retention, time.Millisecond, 3650*param.Day), Default: "7d", Idle: o.unread,
+		{Name: "retention", Label: "retention time", Value: param.Duration(&l.Retention, time.Millisecond, 3650*param.Day), Default: "7d", Idle: o.unread,
 			Doc: "retention.ms: records older than this are no longer delivered to consumers"},
-		{Name: "sync", Value: param.Bool(&l.Sync), Default: "false",
+		{Name: "sync", Label: "sync before ack", Value: param.Bool(&l.Sync), Default: "false",
 			Doc: "true: a replica acknowledges a record only after syncing it to disk, like flush.messages=1; " +
 				"false: it acknowledges once the record is in the page cache, which survives a `kill` fault but not a `crash`"},
-		{Name: "write-back", Value: span(&l.WriteBack), Default: "30s", Idle: param.Unless(func() bool { return !l.Sync }, "every record is synced"),
+		{Name: "write-back", Label: "flush interval", Value: span(&l.WriteBack), Default: "30s", Idle: param.Unless(func() bool { return !l.Sync }, "every record is synced"),
 			Doc: "how often the operating system flushes the page cache to disk. A crash loses the records that a replica has written since the last flush"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes on brokers and controllers. Each write takes another 20us, unless this is 0s"},
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes on brokers and controllers. Each write takes another 20us, unless this is 0s"},
 		{Name: "controllers", Value: param.Places(&o.controllers),
 			Doc: "the controller machines, which elect partition leaders and update the in-sync replica sets. " +
 				"They are separate from the brokers, and need a majority for both tasks; default: 3, spread across the brokers' sites, or 1 if there are fewer than 3 brokers"},
-		{Name: "election", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "2s",
+		{Name: "election", Label: "election timeout", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "2s",
 			Idle: param.Unless(func() bool { return count(o.controllerPlaces) > 1 }, "there is one controller"),
 			Doc:  "minimum election timeout of the controllers. The maximum is twice as long. A newly elected controller restarts every broker's session timeout"},
-		{Name: "broker-session", Value: span(&l.Session), Default: "9s",
+		{Name: "broker-session", Label: "broker session timeout", Value: span(&l.Session), Default: "9s",
 			Doc: "broker.session.timeout.ms: a broker that sends no heartbeat for this long is fenced, and loses its partitions. A broker that restarts sooner must wait for its old session to expire"},
-		{Name: "broker-heartbeat", Value: span(&l.Heartbeat), Default: "2s", Doc: "broker.heartbeat.interval.ms: how often a broker renews its session"},
+		{Name: "broker-heartbeat", Label: "broker heartbeat interval", Value: span(&l.Heartbeat), Default: "2s", Doc: "broker.heartbeat.interval.ms: how often a broker renews its session"},
 	}
 }
 
@@ -90,16 +90,16 @@ func (o *options) ofProducers() []param.Param {
 	l := &o.log
 	answered := param.Unless(func() bool { return l.Acks != protocol.AcksNone }, "with acks: 0 a producer does not wait for a response")
 	return []param.Param{
-		{Name: "acks", Value: param.Choice(&l.Acks, "all 1 0", protocol.AcksAll, protocol.AcksLeader, protocol.AcksNone), Default: "all",
+		{Name: "acks", Label: "producer acks", Value: param.Choice(&l.Acks, "all 1 0", protocol.AcksAll, protocol.AcksLeader, protocol.AcksNone), Default: "all",
 			Doc: "which replicas must have a record before it is acknowledged; all: every in-sync replica; 1: the leader; 0: none, so a record counts as acknowledged once it is sent"},
 		{Name: "idempotence", Value: param.Bool(&l.Idempotent), Default: "true", Idle: param.Unless(func() bool { return l.Acks == protocol.AcksAll }, "it needs acks: all"),
 			Doc: "enable.idempotence: the producer's own retries neither duplicate nor reorder records. It gives each record a sequence number. " +
 				"A retry by the calling application is still a new record. As in Kafka, idempotence is off without `acks: all`"},
-		{Name: "retries", Value: param.Int(&l.Retries, 0, math.MaxInt32), Default: "2147483647", Idle: answered,
+		{Name: "retries", Label: "producer retries", Value: param.Int(&l.Retries, 0, math.MaxInt32), Default: "2147483647", Idle: answered,
 			Doc: "maximum number of times a producer resends a record. The backoff doubles from 100ms up to 1s"},
-		{Name: "in-flight", Value: param.Int(&l.InFlight, 1, 10_000), Default: "5", Idle: answered,
+		{Name: "in-flight", Label: "requests in flight", Value: param.Int(&l.InFlight, 1, 10_000), Default: "5", Idle: answered,
 			Doc: "max.in.flight.requests.per.connection: maximum number of unacknowledged requests per producer and partition. Additional records wait, and are then sent as one batch"},
-		{Name: "linger", Value: param.Duration(&l.Linger, 0, param.Day), Default: "5ms", Doc: "linger.ms: how long a producer waits for more records to send in the same batch"},
+		{Name: "linger", Label: "batch wait time", Value: param.Duration(&l.Linger, 0, param.Day), Default: "5ms", Doc: "linger.ms: how long a producer waits for more records to send in the same batch"},
 		{Name: "request-timeout", Value: span(&l.RequestTimeout), Default: "30s",
 			Doc: "request.timeout.ms: how long a producer waits for a response before it looks for a new leader. A crash of the leader's machine blocks the producer for this long, or until the machine restarts"},
 		{Name: "delivery-timeout", Value: span(&l.DeliveryTimeout), Default: "2m",
@@ -108,7 +108,7 @@ func (o *options) ofProducers() []param.Param {
 }
 
 func (o *options) ofConsumers() []param.Param {
-	return []param.Param{{Name: "groups", Value: param.Each(&o.groups, "group"), Doc: "the consumer groups, by name. Each group handles every record; default: no consumers"}}
+	return []param.Param{{Name: "groups", Label: "consumer groups", Value: param.Each(&o.groups, "group"), Doc: "the consumer groups, by name. Each group handles every record; default: no consumers"}}
 }
 
 func (o *options) unread() string {

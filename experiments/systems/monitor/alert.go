@@ -42,29 +42,29 @@ const (
 func (a *alert) Params() []param.Param {
 	short := func(into *time.Duration) param.Value { return param.Duration(into, 0, windowMax) }
 	return a.withEvents([]param.Param{
-		{Name: "of", Value: param.Text(&a.of), Doc: "the system to monitor; default: the system with the same name as the alert"},
-		{Name: "signal", Value: param.Choice(&a.signal, "errors slow down probe", protocol.Errors, protocol.Slow, protocol.Down, protocol.Probe),
+		{Name: "of", Label: "monitored system", Value: param.Text(&a.of), Doc: "the system to monitor; default: the system with the same name as the alert"},
+		{Name: "signal", Label: "alert signal", Value: param.Choice(&a.signal, "errors slow down probe", protocol.Errors, protocol.Slow, protocol.Down, protocol.Probe),
 			Doc: "the ratio that the alert monitors; errors: the share of requests that a service counted as failed; " +
 				"slow: the share of requests that took longer than `slower-than`; down: the share of targets whose scrape failed (1 − up); " +
 				"probe: the share of the monitor's own test reads that failed. " +
 				"A process that is down reports no metrics, so `errors` detects a total outage only while it can scrape a load balancer", Default: "errors"},
-		{Name: "targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe is routed like any other request"),
+		{Name: "targets", Label: "scrape targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe is routed like any other request"),
 			Doc: "whether the monitor scrapes the machines or their load balancers. A balancer also counts requests to which no machine responded; " +
 				"default: the balancers for the signals `errors` and `slow`, if there are any, and otherwise the machines"},
-		{Name: "side-effects", Value: param.Bool(&a.sideEffects), Idle: param.Unless(func() bool { return a.signal == protocol.Probe }, "signal is not probe"),
+		{Name: "side-effects", Label: "probe side effects", Value: param.Bool(&a.sideEffects), Idle: param.Unless(func() bool { return a.signal == protocol.Probe }, "signal is not probe"),
 			Doc: "true: probes call the service's first endpoint, even if its downstream calls change data; default: probes call the first endpoint that changes nothing"},
-		{Name: "slower-than", Value: param.Duration(&a.slowerThan, metrics.Bounds[0], metrics.Bounds[len(metrics.Bounds)-1]), Default: "1s",
+		{Name: "slower-than", Label: "slow request threshold", Value: param.Duration(&a.slowerThan, metrics.Bounds[0], metrics.Bounds[len(metrics.Bounds)-1]), Default: "1s",
 			Idle: param.Unless(func() bool { return a.signal == protocol.Slow }, "signal is not slow"), Doc: "requests that take longer than this count as slow. It must be a bucket boundary of the latency histogram: " + words.List(bounds(), "or")},
-		{Name: "above", Value: param.Maybe(&a.above, param.Share), Doc: "threshold: the alert is active while the ratio chosen by `signal` exceeds this; default: 5%"},
-		{Name: "slo", Value: param.Maybe(&a.slo, param.Share), Doc: "the SLO of a burn-rate alert, such as 99.9%. " +
+		{Name: "above", Label: "alert threshold", Value: param.Maybe(&a.above, param.Share), Doc: "threshold: the alert is active while the ratio chosen by `signal` exceeds this; default: 5%"},
+		{Name: "slo", Label: "SLO", Value: param.Maybe(&a.slo, param.Share), Doc: "the SLO of a burn-rate alert, such as 99.9%. " +
 			"The alert is active while the monitored ratio exceeds `burn-rate` × (1 − `slo`) in both `window` and `short-window`. Use it instead of `above`"},
-		{Name: "burn-rate", Value: param.Number(&a.burnRate, 1e-3, 1e6), Default: "14.4", Idle: param.Unless(func() bool { return a.slo != nil }, "there is no slo"),
+		{Name: "burn-rate", Label: "burn rate threshold", Value: param.Number(&a.burnRate, 1e-3, 1e6), Default: "14.4", Idle: param.Unless(func() bool { return a.slo != nil }, "there is no slo"),
 			Doc: "burn-rate threshold: how many times faster than the SLO allows the error budget must be spent. A burn rate of 14.4 for 1h spends 2% of a 30-day error budget"},
-		{Name: "window", Value: param.Duration(&a.window, intervalMin, windowMax), Doc: "the time window over which the ratio is computed, or events are counted; default: 1h with `slo`; " +
+		{Name: "window", Label: "alert window", Value: param.Duration(&a.window, intervalMin, windowMax), Doc: "the time window over which the ratio is computed, or events are counted; default: 1h with `slo`; " +
 			"otherwise 5m for `errors`, `slow` and events, and only the latest scrape for `down` and `probe`"},
-		{Name: "short-window", Value: param.Maybe(&a.short, short), Doc: "a second, shorter window in which the ratio must also exceed the threshold, so that the alert clears soon after the fault ends; 0s: none; " +
+		{Name: "short-window", Label: "short alert window", Value: param.Maybe(&a.short, short), Doc: "a second, shorter window in which the ratio must also exceed the threshold, so that the alert clears soon after the fault ends; 0s: none; " +
 			"default: a twelfth of `window` with `slo`, and otherwise none"},
-		{Name: "for", Value: param.Duration(&a.pending, 0, windowMax), Default: "0s", Doc: "the alert fires when it has been active at every evaluation for this long"},
+		{Name: "for", Label: "alert pending time", Value: param.Duration(&a.pending, 0, windowMax), Default: "0s", Doc: "the alert fires when it has been active at every evaluation for this long"},
 	})
 }
 

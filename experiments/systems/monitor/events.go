@@ -35,11 +35,11 @@ func (a *alert) withEvents(table []param.Param) []param.Param {
 	event := param.Text(&a.event)
 	event.Says = "event: removed, restarted, …"
 	return append(table,
-		param.Param{Name: "event", Value: event,
+		param.Param{Name: "event", Label: "alert event", Value: event,
 			Doc: "alert on how often this event occurs, summed over all machines of the system. " +
 				"If occurrences of the event are merged, as for `timed-out`, each one still counts, as in the measure `amount`. Use it instead of `signal`; " +
 				"default: the alert monitors a ratio"},
-		param.Param{Name: "more-than", Value: param.Int(&a.moreThan, 0, 1e15), Idle: param.Unless(func() bool { return a.event != "" }, "`event` is not set"),
+		param.Param{Name: "more-than", Label: "event count threshold", Value: param.Int(&a.moreThan, 0, 1e15), Idle: param.Unless(func() bool { return a.event != "" }, "`event` is not set"),
 			Doc: "the alert is active while its window has more events than this; default: 0"})
 }
 

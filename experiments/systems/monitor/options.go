@@ -40,7 +40,7 @@ func (o *options) Params() []param.Param {
 		{Name: "group-wait", Value: param.Duration(&o.GroupWait, 0, param.Day), Default: "30s", Doc: "delay between an alert firing and its page. An alert that clears during this time does not page"},
 		{Name: "group-interval", Value: interval(&o.GroupInterval), Default: "5m", Doc: "how often an alert that has paged is rechecked. The page stays unresolved until a recheck finds that the alert has cleared"},
 		{Name: "repeat-interval", Value: interval(&o.Repeat), Default: "4h", Doc: "an alert that still fires pages again after this time"},
-		{Name: "history", Value: param.Choice(&o.Fresh, "clean none", false, true), Default: "clean", Idle: param.Unless(remembers, "no alert has a window"),
+		{Name: "history", Label: "initial alert history", Value: param.Choice(&o.Fresh, "clean none", false, true), Default: "clean", Idle: param.Unless(remembers, "no alert has a window"),
 			Doc: "what the alert windows contain for the time before the run; clean: error-free traffic, at the request rate that the monitor sees before the first failure; " +
 				"none: no samples, so alerts with long windows fire too early"},
 		{Name: "operator", Value: param.MaybeGroup(&o.operator, "ends"), Doc: "the person on call, who responds to pages and fixes faults. A scenario can have only one operator; default: pages have no effect"},

@@ -30,21 +30,21 @@ func (p *operatorOptions) Params() []param.Param {
 	ends := param.Names(&p.ends)
 	ends.Choices = []string{"kill", "pause"}
 	return []param.Param{
-		{Name: "ends", Value: ends, Needed: true,
+		{Name: "ends", Label: "faults the operator fixes", Value: ends, Needed: true,
 			Doc: "the faults that the operator can fix, by name or by kind. List only what a person could fix: for example a killed process or a bad release, but not a site's power outage"},
-		{Name: "response", Value: param.Times(&p.response), Default: "5m", Doc: "time from the page until the operator starts working on it"},
-		{Name: "fix", Value: param.Times(&p.fix), Default: "10m", Doc: "time to diagnose and fix a fault. If several faults are active, the operator fixes the most recent first"},
-		{Name: "mistakes", Value: param.Share(&p.mistakes), Default: "0%", Doc: "probability that the operator's first attempt at a fix stops a healthy machine instead, in the same system if possible"},
-		{Name: "undo", Value: param.Times(&p.undo), Default: "5m", Idle: param.Unless(func() bool { return p.mistakes > 0 }, "the operator makes no mistakes"),
+		{Name: "response", Label: "operator response time", Value: param.Times(&p.response), Default: "5m", Doc: "time from the page until the operator starts working on it"},
+		{Name: "fix", Label: "time to fix", Value: param.Times(&p.fix), Default: "10m", Doc: "time to diagnose and fix a fault. If several faults are active, the operator fixes the most recent first"},
+		{Name: "mistakes", Label: "operator error rate", Value: param.Share(&p.mistakes), Default: "0%", Doc: "probability that the operator's first attempt at a fix stops a healthy machine instead, in the same system if possible"},
+		{Name: "undo", Label: "time to undo a mistake", Value: param.Times(&p.undo), Default: "5m", Idle: param.Unless(func() bool { return p.mistakes > 0 }, "the operator makes no mistakes"),
 			Doc: "how long a machine that was stopped by mistake stays down. The operator then starts the fix again"},
-		{Name: "approval", Value: param.MaybeGroup(&p.approval, "time"), Doc: "a second person checks each fix before it is made; default: no approval"},
+		{Name: "approval", Label: "approval", Value: param.MaybeGroup(&p.approval, "time"), Doc: "a second person checks each fix before it is made; default: no approval"},
 	}
 }
 
 func (a *approval) Params() []param.Param {
 	return []param.Param{
 		{Name: "time", Value: param.Times(&a.time), Default: "5m", Doc: "time that the approval adds to each fix"},
-		{Name: "catches", Value: param.Share(&a.catches), Default: "90%", Doc: "the share of the mistakes that the second person prevents"},
+		{Name: "catches", Label: "share of mistakes caught", Value: param.Share(&a.catches), Default: "90%", Doc: "the share of the mistakes that the second person prevents"},
 	}
 }
 

@@ -67,22 +67,22 @@ func enumerated[T ~uint8](into *T, names string) param.Value {
 func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "the primaries, by site; default: all machines of all sites"},
-		{Name: "data", Value: enumerated(&o.Data, dataNames), Default: "lww",
+		{Name: "data", Label: "data type", Value: enumerated(&o.Data, dataNames), Default: "lww",
 			Doc: "the data type; each is listed with its operations. `lww` (write, read, delete): a map in which the last writer of a " +
 				"key wins, according to the primaries' clocks. `siblings` (put, get): a put replaces the values that its client last received and keeps " +
 				"concurrent ones, using dotted version vectors; it is rejected if more than 100 values would remain. `g-counter` (increment, total) and " +
 				"`pn-counter` (also decrement): a counter for each key. `or-set` (add, remove, contains): a set of keys in which an add wins over a " +
 				"concurrent remove. `stock` (buy): an inventory, from which a primary sells until it knows that all items of the key are sold"},
-		{Name: "send", Value: param.Choice(&o.FullState, "delta state", false, true), Default: "delta",
+		{Name: "send", Label: "replication mode", Value: param.Choice(&o.FullState, "delta state", false, true), Default: "delta",
 			Doc: "what a primary sends to the other primaries; `delta`: each change at once, and its full state after a restart; " +
 				"`state`: its full state in each round of anti-entropy"},
-		{Name: "anti-entropy", Value: param.Duration(&o.Interval, time.Millisecond, 365*param.Day), Default: "1s",
+		{Name: "anti-entropy", Label: "anti-entropy interval", Value: param.Duration(&o.Interval, time.Millisecond, 365*param.Day), Default: "1s",
 			Doc: "how often a primary synchronizes with the others. With `send: state` it sends its full state. With `send: delta` it " +
 				"resends unacknowledged changes and forwards those of other primaries"},
 		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "1s",
 			Idle: param.Unless(func() bool { return !o.FullState }, "send is state, and only deltas are acknowledged"),
 			Doc:  "how long a primary waits for the acknowledgement of a delta; keep it above the round trip"},
-		{Name: "deduplicate", Value: param.Bool(&o.Deduplicate), Default: "false",
+		{Name: "deduplicate", Label: "deduplication", Value: param.Bool(&o.Deduplicate), Default: "false",
 			Doc: "whether a counter remembers every operation, so that a retry counts only once, even at another primary. The counter's " +
 				"state then grows with each operation, and thousands of operations on one key slow the simulation down"},
 		{Name: "stock", Value: param.Int(&o.Stock, 0), Default: "0", Doc: "with `data: stock`; how many items of each key are for sale"},
@@ -96,7 +96,7 @@ func (o *options) Params() []param.Param {
 				"last response they received; `pruned-vectors`: a client's version vector keeps only one entry; `merge-by-sum`: replicas of a counter " +
 				"are merged by adding them up; `one-vector`: increments and decrements are sent as one number; `remove-unseen`: a remove also cancels " +
 				"adds that it never observed; `bare-operations`: operations are sent once and applied as they arrive"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
 			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 	}

@@ -70,16 +70,16 @@ func (o *options) Params() []param.Param {
 		{Name: "accept-quorum", Value: param.Int(&p.AcceptQuorum, 1, most),
 			Doc: "how many members must accept a write in phase 2, or confirm the leader for a read. A smaller quorum is faster, but " +
 				"needs a larger `prepare-quorum`. Default: a majority, or more if needed to intersect every prepare quorum"},
-		{Name: "thrifty", Value: param.Bool(&p.Thrifty), Default: "false", Idle: param.Unless(o.spares, "a quorum needs all members"),
+		{Name: "thrifty", Label: "thrifty messaging", Value: param.Bool(&p.Thrifty), Default: "false", Idle: param.Unless(o.spares, "a quorum needs all members"),
 			Doc: "whether the leader sends a write only to a quorum: the members that responded first to its last heartbeat. The other " +
 				"members get the write with the next heartbeat. If a member of the quorum fails, writes wait for that heartbeat"},
-		{Name: "announce", Value: param.Bool(&p.Announce), Default: "false",
+		{Name: "announce", Label: "commit announcements", Value: param.Bool(&p.Announce), Default: "false",
 			Doc: "whether the leader announces each chosen value at once, in a separate message. With `false`, the other members learn " +
 				"of it with the leader's next message"},
 		{Name: "proposers", Value: param.Choice(&o.rivals, "leader any", false, true), Default: "leader",
 			Doc: "which members propose values; `leader`: only the leader, to which the other members redirect clients; `any`: each " +
 				"member that receives a request tries to become the leader with a higher ballot (duelling proposers)"},
-		{Name: "back-off", Value: param.Times(&o.backOff), Default: "uniform(0s, 100ms)", Idle: param.Unless(func() bool { return o.rivals }, "proposers is leader"),
+		{Name: "back-off", Label: "proposer backoff", Value: param.Times(&o.backOff), Default: "uniform(0s, 100ms)", Idle: param.Unless(func() bool { return o.rivals }, "proposers is leader"),
 			Doc: "with `proposers: any`; how long a proposer waits after a higher ballot has preempted it. A new value is drawn each time"},
 	}...)
 }

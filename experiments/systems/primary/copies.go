@@ -31,11 +31,11 @@ type copies struct {
 
 func (c *copies) params() []param.Param {
 	return []param.Param{
-		{Name: "archive", Value: param.MaybeGroup(&c.archive, "every"),
+		{Name: "archive", Label: "backup", Value: param.MaybeGroup(&c.archive, "every"),
 			Doc: "adds a backup server, SYSTEM.archive, that takes snapshots and can archive the log. Data is restored from it after a " +
 				"`delete` fault, or after all replicas have lost their disks. To target only the primary and its standbys with a fault, use " +
 				"SYSTEM.replica. Default: none"},
-		{Name: "delayed", Value: param.MaybeGroup(&c.delayed, "by"),
+		{Name: "delayed", Label: "delayed replica", Value: param.MaybeGroup(&c.delayed, "by"),
 			Doc: "adds a delayed replica, SYSTEM.delayed, that receives the log once per heartbeat interval and applies it after a " +
 				"delay. If it has not yet applied an accidental deletion, the data is restored from it without downloading a snapshot. It does not vote, " +
 				"acknowledge writes or serve clients. Default: none"},
@@ -50,7 +50,7 @@ func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
 type location struct{ word, site string }
 
 func (s *location) param() param.Param {
-	return param.Param{Name: "at", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "the site of this machine; `apart` picks the " +
+	return param.Param{Name: "at", Label: "%s site", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "the site of this machine; `apart` picks the " +
 		"site with the fewest replicas (the last such site if there is a tie)"}
 }
 
@@ -63,18 +63,18 @@ type archive struct {
 func (a *archive) Params() []param.Param {
 	const year = 365 * param.Day
 	return []param.Param{
-		{Name: "every", Value: param.Duration(&a.Every, 100*time.Millisecond, year), Default: "24h", Doc: "time between the starts of two snapshots; the " +
+		{Name: "every", Label: "backup interval", Value: param.Duration(&a.Every, 100*time.Millisecond, year), Default: "24h", Doc: "time between the starts of two snapshots; the " +
 			"schedule has a random offset in each run"},
-		{Name: "takes", Value: param.Duration(&a.Takes, 0, year), Default: "0s", Doc: "time from the start of a snapshot until it can be " +
+		{Name: "takes", Label: "backup time", Value: param.Duration(&a.Takes, 0, year), Default: "0s", Doc: "time from the start of a snapshot until it can be " +
 			"used. A snapshot holds the data as of its start. It is unusable if data is deleted or the store is lost while it is being taken"},
-		{Name: "keep", Value: param.Duration(&a.Keep, 100*time.Millisecond, 10*year), Default: "7d", Doc: "retention period of a completed snapshot"},
-		{Name: "unreadable", Value: param.Share(&a.Unreadable), Default: "0%", Doc: "share of snapshots that are corrupt. A restore " +
+		{Name: "keep", Label: "backup retention", Value: param.Duration(&a.Keep, 100*time.Millisecond, 10*year), Default: "7d", Doc: "retention period of a completed snapshot"},
+		{Name: "unreadable", Label: "share of corrupt backups", Value: param.Share(&a.Unreadable), Default: "0%", Doc: "share of snapshots that are corrupt. A restore " +
 			"finds this out only after the download, and then tries the previous snapshot"},
-		{Name: "log", Value: param.Duration(&a.Log, time.Millisecond, year),
+		{Name: "log", Label: "log shipping interval", Value: param.Duration(&a.Log, time.Millisecond, year),
 			Doc: "how often the log is shipped to the archive, for point-in-time recovery. A restore then replays the log from a " +
 				"snapshot up to just before the deletion. Default: the log is not archived"},
 		{Name: "size", Value: param.Size(&a.size), Default: "100GB", Doc: "size of a snapshot"},
-		{Name: "bandwidth", Value: param.Bandwidth(&a.bandwidth), Default: "100MB/s", Doc: "speed at which a snapshot is downloaded and loaded"},
+		{Name: "bandwidth", Label: "restore bandwidth", Value: param.Bandwidth(&a.bandwidth), Default: "100MB/s", Doc: "speed at which a snapshot is downloaded and loaded"},
 		a.param(),
 	}
 }
@@ -91,7 +91,7 @@ type delayed struct {
 
 func (d *delayed) Params() []param.Param {
 	return []param.Param{
-		{Name: "by", Value: param.Duration(&d.by, time.Millisecond, 365*param.Day), Default: "1h", Doc: "how long the delayed replica waits before it " +
+		{Name: "by", Label: "replica apply delay", Value: param.Duration(&d.by, time.Millisecond, 365*param.Day), Default: "1h", Doc: "how long the delayed replica waits before it " +
 			"applies a log entry"},
 		d.param(),
 	}
@@ -101,12 +101,12 @@ type restore struct{ backup.OperatorOptions }
 
 func (r *restore) Params() []param.Param {
 	return []param.Param{
-		{Name: "after", Value: param.Times(&r.After), Default: "15m",
+		{Name: "after", Label: "time to start a restore", Value: param.Times(&r.After), Default: "15m",
 			Doc: "time until an operator notices the missing data and starts the restore. It counts from the deletion, or from the " +
 				"election of a primary that has no data"},
-		{Name: "replay", Value: param.Share(&r.Replay), Default: "5%", Doc: "time to replay the log, as a share of the period that the " +
+		{Name: "replay", Label: "relative log replay time", Value: param.Share(&r.Replay), Default: "5%", Doc: "time to replay the log, as a share of the period that the " +
 			"log covers; with 5%, replaying one hour of log takes 3 minutes"},
-		{Name: "keys", Value: param.Choice(&r.Scope, "all deleted", protocol.Everything, protocol.Deleted), Default: "all",
+		{Name: "keys", Label: "restored keys", Value: param.Choice(&r.Scope, "all deleted", protocol.Everything, protocol.Deleted), Default: "all",
 			Doc: "which keys are restored; `all`: the whole store is rolled back, so writes since the deletion are lost; `deleted`: only " +
 				"the deleted keys are copied back, and later writes are kept"},
 	}

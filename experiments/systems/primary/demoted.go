@@ -17,13 +17,13 @@ type demoted struct {
 
 func (d *demoted) Params() []param.Param {
 	return []param.Param{
-		{Name: "connections", Value: param.Word(&d.connections, "close", "keep", "follow"), Needed: true,
+		{Name: "connections", Label: "connections on demotion", Value: param.Word(&d.connections, "close", "keep", "follow"), Needed: true,
 			Doc: "what the former primary does with open connections; `keep`: they stay open, and writes on them fail with a read-only " +
 				"error; `close`: it closes them when it steps down, but a client that reconnects before the route has changed stays connected to the " +
 				"former primary; `follow`: each request uses the current route, as with a topology-aware driver"},
-		{Name: "restart", Value: param.Duration(&d.restart, 0, time.Minute), Idle: d.idleRestart,
+		{Name: "restart", Label: "demotion restart time", Value: param.Duration(&d.restart, 0, time.Minute), Idle: d.idleRestart,
 			Doc: "how long the former primary refuses new connections after it has closed the old ones; default: 0s"},
-		{Name: "reads", Value: param.Bool(&d.reads), Default: "false", Idle: d.idleReads,
+		{Name: "reads", Label: "reads after demotion", Value: param.Bool(&d.reads), Default: "false", Idle: d.idleReads,
 			Doc: "whether the former primary serves reads on connections that stay open, as a hot standby does. These reads may be stale"},
 	}
 }
@@ -50,7 +50,7 @@ func (d *demoted) idleReads() string {
 
 func (o *options) demotedParam() param.Param {
 	return param.Param{
-		Name: "demoted", Value: param.MaybeGroup(&o.demoted, "connections"),
+		Name: "demoted", Label: "demotion", Value: param.MaybeGroup(&o.demoted, "connections"),
 		Idle: param.Unless(func() bool { return o.pooled && o.hasOneAddress() }, "no caller has a pool, or the route is neither dns nor balancer"),
 		Doc: "what happens to pooled connections to a primary that has been demoted to a standby; default: `keep` with `route: dns`, " +
 			"and `follow` with `route: balancer`",

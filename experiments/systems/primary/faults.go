@@ -30,8 +30,8 @@ type deletion struct {
 
 func (d *deletion) Params() []param.Param {
 	return []param.Param{
-		{Name: "share", Value: param.Share(&d.share), Default: "100%", Doc: "the probability that each key is deleted"},
-		{Name: "silent", Value: param.Bool(&d.silent), Default: "false",
+		{Name: "share", Label: "share of deleted keys", Value: param.Share(&d.share), Default: "100%", Doc: "the probability that each key is deleted"},
+		{Name: "silent", Label: "silent deletion", Value: param.Bool(&d.silent), Default: "false",
 			Doc: "whether the deletion causes no errors; `false`: operations on deleted keys fail until the restore, as after DROP " +
 				"TABLE; `true`: they succeed and find the keys empty, as after DELETE without WHERE"},
 	}

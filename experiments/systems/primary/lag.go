@@ -23,7 +23,7 @@ type lagLimit struct {
 
 func (o *options) lagParams() []param.Param {
 	return []param.Param{
-		{Name: "failover-lag", Value: param.OrOff(param.Maybe(&o.failoverLag, param.Size)), Idle: o.withoutFailover,
+		{Name: "failover-lag", Label: "failover lag limit", Value: param.OrOff(param.Maybe(&o.failoverLag, param.Size)), Idle: o.withoutFailover,
 			Doc: "the largest replication lag, in bytes of log, at which a standby may still be promoted (Patroni's " +
 				"maximum_lag_on_failover). The limit is waived if all machines are up and none has a longer log. Writes since the primary's last " +
 				"heartbeat do not count as lag. Default: off"},

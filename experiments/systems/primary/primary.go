@@ -87,40 +87,40 @@ func (o *options) Params() []param.Param {
 func (o *options) replicationParams() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
-		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all majority", protocol.AckNone, protocol.AckOne, protocol.AckAll, ackMajority), &o.acks), Default: "one", Idle: o.alone,
+		{Name: "ack", Label: "standby acks", Value: param.OrCounts(param.Choice(&o.Ack, "none one all majority", protocol.AckNone, protocol.AckOne, protocol.AckAll, ackMajority), &o.acks), Default: "one", Idle: o.alone,
 			Doc: "how many standbys must have a write on disk before it is acknowledged: `none` (asynchronous replication), `one` " +
 				"(semi-synchronous) or `all` (synchronous). `majority` waits until a majority of the voters (replicas and arbiters) have the write, or for all standbys if too " +
 				"many voters are arbiters for that. `{B: 1}` waits for one standby at site B, and `{A2+B1: 1}` for one of these two machines. The " +
 				"primary does not count towards such a group: if that leaves the group too small, a write waits for its remaining machines, and always " +
 				"for at least one standby somewhere"},
-		{Name: "in-sync", Value: param.Duration(&o.InSync, time.Millisecond, param.Day), Idle: o.alone,
+		{Name: "in-sync", Label: "in-sync lag limit", Value: param.Duration(&o.InSync, time.Millisecond, param.Day), Idle: o.alone,
 			Doc: "makes a write also wait for every standby that was up to date within this time, like Kafka's in-sync replica set. A " +
 				"slow or failed standby drops out of the set, and rejoins when it has caught up. `ack` is then the minimum number of acknowledgements. " +
 				"Default: no in-sync set"},
-		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with `in-sync`; whether the primary rejects writes while too few standbys " +
+		{Name: "refuse", Label: "write refusal", Value: param.Bool(&o.Refuse), Doc: "with `in-sync`; whether the primary rejects writes while too few standbys " +
 			"are in sync, so that clients know that nothing was written; default: writes wait"},
-		{Name: "min-backups", Value: param.Int(&o.MinBackups, 0, param.MachinesMax),
+		{Name: "min-backups", Label: "minimum standbys", Value: param.Int(&o.MinBackups, 0, param.MachinesMax),
 			Doc: "the primary rejects writes unless this many standbys have responded within `max-lag` (Redis's min-replicas-to-write). " +
 				"A write does not wait for these standbys. With `ack: none`, this limits how many writes a primary can lose in a network partition. " +
 				"Default: 0"},
-		{Name: "max-lag", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with `min-backups`; how long a standby counts " +
+		{Name: "max-lag", Label: "standby lag limit", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with `min-backups`; how long a standby counts " +
 			"as connected after it has responded to a heartbeat (Redis's min-replicas-max-lag). Default: 10s"},
-		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutPromotions, Doc: "the only sites or machines, such as `A` or " +
+		{Name: "promote", Label: "promotable machines", Value: param.Text(&o.promote), Idle: o.withoutPromotions, Doc: "the only sites or machines, such as `A` or " +
 			"`A+B1`, that a failover may promote. The other machines still vote, and reject a candidate whose log is behind theirs, so a failover " +
 			"may find no new primary. Default: all"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as `B` or `A2+A3`, that " +
+		{Name: "prefer", Label: "preferred primary", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as `B` or `A2+A3`, that " +
 			"get a head start in the election of a new primary. Another standby is promoted if they are down or if its log is ahead of theirs. That " +
 			"standby then stays the primary unless `failback` is set. Default: no preference"},
-		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s", Idle: o.withoutWaiting,
+		{Name: "fallback", Label: "async fallback timeout", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s", Idle: o.withoutWaiting,
 			Doc: "how long the primary waits for standbys before it falls back to asynchronous replication. It waits for them again once " +
 				"they have caught up. Writes that are acknowledged in between can be lost. 0s: never fall back; MySQL uses 10s"},
-		{Name: "lag", Value: param.Times(&o.lag), Default: "0s", Idle: o.alone, Doc: "replication lag: how long the primary delays each " +
+		{Name: "lag", Label: "replication lag", Value: param.Times(&o.lag), Default: "0s", Idle: o.alone, Doc: "replication lag: how long the primary delays each " +
 			"write before sending it to the standbys; writes stay in order"},
-		{Name: "reads", Value: param.Choice(&o.readsAt, "primary any backup backup-first primary-first", protocol.AtPrimary, protocol.AtAny, protocol.AtBackup, protocol.AtBackupFirst, protocol.AtPrimaryFirst), Default: "primary",
+		{Name: "reads", Label: "read preference", Value: param.Choice(&o.readsAt, "primary any backup backup-first primary-first", protocol.AtPrimary, protocol.AtAny, protocol.AtBackup, protocol.AtBackupFirst, protocol.AtPrimaryFirst), Default: "primary",
 			Doc: "which machines serve reads, unless the caller sets `read-level`; `primary`: only the primary; `any`: every machine, " +
 				"from its own data, which may be stale; `backup`: only standbys; `backup-first`: standbys, or the primary once no standby has responded " +
 				"for two heartbeats; `primary-first`: the primary, or a standby that has missed the primary's heartbeat"},
-		{Name: "sees", Value: param.Choice(&o.sees, "committed local received", 0, protocol.SeesLocal, protocol.SeesReceived),
+		{Name: "sees", Label: "read visibility", Value: param.Choice(&o.sees, "committed local received", 0, protocol.SeesLocal, protocol.SeesReceived),
 			Doc: "which writes are visible to a read, unless the caller sets `read-level`; `committed`: writes that the serving machine " +
 				"knows to be acknowledged; `local`: all writes that the machine has, even one that timed out or will be rolled back; `received`: like " +
 				"`committed` on the primary, and like `local` on a standby. Default: committed"},
@@ -132,27 +132,27 @@ func (o *options) failoverParams() []param.Param {
 		{Name: "heartbeat", Label: "heartbeat interval", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
 		{Name: "detector", Label: "failure detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "the failure detector: how a standby decides " +
 			"that the primary has failed"},
-		{Name: "failover", Value: param.Bool(&o.failover), Default: "true", Doc: "whether a standby is promoted automatically when the " +
+		{Name: "failover", Label: "automatic failover", Value: param.Bool(&o.failover), Default: "true", Doc: "whether a standby is promoted automatically when the " +
 			"primary seems to have failed. With `false`, standbys still suspect the primary but none is promoted, and the primary serves again after " +
 			"a restart unless it has lost its log"},
-		{Name: "elect", Value: param.Text(&o.elect),
+		{Name: "elect", Label: "election coordinator", Value: param.Text(&o.elect),
 			Doc: "the name of a system of kind `coordinator` to use for leader election. Only the machine that holds a lock in the " +
 				"coordinator may be the primary, even at the start of a run. A failover therefore waits for the old primary's session to expire, not for " +
 				"`detector`. The lock holder still needs the votes that `hear` requires; without them it steps down and releases the lock. It also " +
 				"steps down when it is disconnected from the coordinator. Default: no coordinator"},
-		{Name: "session", Value: param.Duration(&o.session, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.elect != "" }, "elect is not set"),
+		{Name: "session", Label: "session timeout", Value: param.Duration(&o.session, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.elect != "" }, "elect is not set"),
 			Doc: "with `elect`; the session timeout that the machines request from the coordinator. Default: the coordinator's `session`"},
-		{Name: "patience", Value: param.Duration(&o.Patience, time.Millisecond, param.Day), Default: "100ms",
+		{Name: "patience", Label: "vote timeout", Value: param.Duration(&o.Patience, time.Millisecond, param.Day), Default: "100ms",
 			Doc: "the vote timeout: how long a candidate for primary waits for votes before it requests them again. The timeout grows if " +
 				"responses take longer. A standby also waits for up to this time before it becomes a candidate"},
-		{Name: "hear", Value: param.Word(&o.hear, "quorum", "all-reachable", "none", "majority", "manager"), Default: "quorum", Idle: o.alone,
+		{Name: "hear", Label: "election rule", Value: param.Word(&o.hear, "quorum", "all-reachable", "none", "majority", "manager"), Default: "quorum", Idle: o.alone,
 			Doc: "which votes a standby needs to become the primary; `quorum`: votes from a majority, and from enough machines to find " +
 				"every write that `ack` made a standby confirm; `majority`: votes from a majority, regardless of `ack`; `all-reachable`: votes from all machines that " +
 				"respond; `none`: no votes; `manager`: like `all-reachable`, and an external failover manager (such as Orchestrator) must have lost " +
 				"contact with the primary too. The manager never fails, but the minority side of a network partition cannot reach it"},
 		{Name: "fencing", Value: param.Bool(&o.fencing), Default: "true", Idle: o.withoutFailover, Doc: "whether standbys reject writes from a deposed " +
 			"primary (one from an earlier election). With `false`, a deposed primary can overwrite the log of the new one"},
-		{Name: "lease", Value: param.Duration(&o.Lease, 0, param.Day), Default: "0s",
+		{Name: "lease", Label: "lease length", Value: param.Duration(&o.Lease, 0, param.Day), Default: "0s",
 			Doc: "the leader lease: how long the primary may serve after a majority has responded to it. That majority promotes no other " +
 				"machine during the lease. 0s: no lease"},
 	}
@@ -161,12 +161,12 @@ func (o *options) failoverParams() []param.Param {
 func (o *options) otherParams() []param.Param {
 	d := &o.Defects
 	return []param.Param{
-		{Name: "deduplicate", Value: param.Int(&o.Deduplicate, 0, 1_000_000), Default: "0",
+		{Name: "deduplicate", Label: "deduplication window", Value: param.Int(&o.Deduplicate, 0, 1_000_000), Default: "0",
 			Doc: "how many recent operations the store remembers in order to deduplicate retries, like MongoDB's retryable writes. A " +
 				"retry of a remembered operation gets the original response and is not applied again. A retry of an older operation is treated as new. " +
 				"0: no deduplication, so every retry may write again"},
-		{Name: "route", Value: param.Group(&o.route, "kind"), Default: "direct", Doc: "how clients find the primary"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+		{Name: "route", Label: "routing", Value: param.Group(&o.route, "kind"), Default: "direct", Doc: "how clients find the primary"},
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
 			"another 20us, unless this is 0s"},
 		{Name: "defect", Value: param.Choice(d, "none volatile-votes any-backup unchecked-epochs volatile-identities early-comparison",
 			protocol.Defects{}, protocol.Defects{VolatileVotes: true}, protocol.Defects{AnyBackup: true}, protocol.Defects{UncheckedEpochs: true},
@@ -261,22 +261,22 @@ func (d *detector) Params() []param.Param {
 		{Name: "timeout", Label: "detector timeout", Value: param.Duration(&d.timeout, time.Millisecond, param.Day), Idle: d.overridden,
 			Doc: "how long a standby waits for a heartbeat before it suspects the primary; default: four heartbeat intervals. `fixed` " +
 				"counts from the arrival of the last heartbeat; `nfd-s` counts from the time when it was sent; `phi` adds an allowance for jitter"},
-		{Name: "since", Value: param.Choice(&d.since, "heartbeat message miss", protocol.SinceHeartbeat, protocol.SinceMessage, protocol.SinceMiss), Idle: d.only("fixed"),
+		{Name: "since", Label: "detector timer start", Value: param.Choice(&d.since, "heartbeat message miss", protocol.SinceHeartbeat, protocol.SinceMessage, protocol.SinceMiss), Idle: d.only("fixed"),
 			Doc: "with `kind: fixed`; when the timeout starts; `heartbeat`: at the last heartbeat; `message`: at the last heartbeat or " +
 				"replicated write; `miss`: at the first missed heartbeat, or when the primary's process is killed. Default: heartbeat"},
-		{Name: "killed", Value: param.Duration(&d.killed, time.Millisecond, param.Day),
+		{Name: "killed", Label: "timeout after a kill", Value: param.Duration(&d.killed, time.Millisecond, param.Day),
 			Doc: "a shorter timeout that applies when the primary's process is killed, because a kill closes its connections; default: " +
 				"the same timeout as for any other failure"},
-		{Name: "margin", Value: param.Duration(&d.margin, 1, param.Day), Idle: d.only("nfd-s"), Doc: "with `kind: nfd-s`; how long a heartbeat may " +
+		{Name: "margin", Label: "detector safety margin", Value: param.Duration(&d.margin, 1, param.Day), Idle: d.only("nfd-s"), Doc: "with `kind: nfd-s`; how long a heartbeat may " +
 			"take to arrive (δ); default: `timeout` minus the heartbeat interval"},
-		{Name: "threshold", Value: param.Number(&d.threshold, 0.5, 300), Default: "8", Idle: d.only("phi"), Doc: "with `kind: phi`; how unlikely a gap between " +
+		{Name: "threshold", Label: "phi threshold", Value: param.Number(&d.threshold, 0.5, 300), Default: "8", Idle: d.only("phi"), Doc: "with `kind: phi`; how unlikely a gap between " +
 			"heartbeats must be before the primary is suspected; 8 means a probability of 10^-8"},
-		{Name: "window", Value: param.Int(&d.window, 2, 65536), Default: "1000", Idle: d.only("phi"), Doc: "with `kind: phi`; how many recent gaps " +
+		{Name: "window", Label: "detector window size", Value: param.Int(&d.window, 2, 65536), Default: "1000", Idle: d.only("phi"), Doc: "with `kind: phi`; how many recent gaps " +
 			"between heartbeats the detector learns from"},
-		{Name: "floor", Value: param.Duration(&d.floor, 1, param.Day), Default: "100ms", Idle: d.only("phi"), Doc: "with `kind: phi`; the minimum standard " +
+		{Name: "floor", Label: "minimum deviation", Value: param.Duration(&d.floor, 1, param.Day), Default: "100ms", Idle: d.only("phi"), Doc: "with `kind: phi`; the minimum standard " +
 			"deviation that the detector assumes for the gaps between heartbeats. Without a minimum, a primary with very regular heartbeats would be " +
 			"suspected at its first short delay"},
-		{Name: "pause", Value: param.Maybe(&d.pause, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }), Idle: d.only("phi"), Doc: "with `kind: phi`; the acceptable pause: how " +
+		{Name: "pause", Label: "acceptable pause", Value: param.Maybe(&d.pause, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }), Idle: d.only("phi"), Doc: "with `kind: phi`; the acceptable pause: how " +
 			"much longer than average a gap between heartbeats may be before it counts as late; default: `timeout` minus the heartbeat interval"},
 	}
 }

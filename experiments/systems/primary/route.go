@@ -22,13 +22,13 @@ type route struct {
 
 func (r *route) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "kind", Value: param.Word(&r.kind, "direct", "dns", "balancer", "driver"), Default: "direct",
+		{Name: "kind", Label: "routing", Value: param.Word(&r.kind, "direct", "dns", "balancer", "driver"), Default: "direct",
 			Doc: "how requests reach the primary; `direct`: clients contact any machine, and standbys redirect them to the primary; " +
 				"`dns`: clients look up the primary's address and cache it; `balancer`: clients call a load balancer, which forwards to the primary; " +
 				"`driver`: like `direct`, but all users of a workload share their knowledge of which machine is the primary, like the threads of one " +
 				"application"},
 		r.TTLParam(r.withoutChanges),
-		{Name: "by", Value: param.Word(&r.by, "primary", "checks"), Default: "primary", Idle: r.withoutDNS, Doc: "with `kind: dns`; what updates the DNS " +
+		{Name: "by", Label: "DNS update trigger", Value: param.Word(&r.by, "primary", "checks"), Default: "primary", Idle: r.withoutDNS, Doc: "with `kind: dns`; what updates the DNS " +
 			"record; `primary`: the new primary, when it is promoted; `checks`: health checks"},
 	}, r.CheckParams(r.withoutChecks)...)
 }

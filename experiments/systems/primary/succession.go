@@ -36,27 +36,27 @@ func (o *options) successionParams() []param.Param {
 	return []param.Param{
 		{Name: "arbiters", Value: param.Places(&o.arbiters), Doc: "additional machines that vote in elections, but store no data and " +
 			"acknowledge no writes; faults target them as SYSTEM.arbiter. Default: 0"},
-		{Name: "votes", Value: param.Int(&o.votes, 1, param.MachinesMax), Idle: hearing("majority"), Doc: "with `hear: majority`; how many votes a " +
+		{Name: "votes", Label: "votes needed", Value: param.Int(&o.votes, 1, param.MachinesMax), Idle: hearing("majority"), Doc: "with `hear: majority`; how many votes a " +
 			"candidate needs, including its own. It always needs at least a majority. Default: a majority"},
-		{Name: "lossless", Value: param.Bool(&o.lossless), Idle: hearing("manager"),
+		{Name: "lossless", Label: "lossless failover", Value: param.Bool(&o.lossless), Idle: hearing("manager"),
 			Doc: "with `hear: manager`; whether the primary designates synchronous standbys, as in Patroni's synchronous mode. It " +
 				"designates as many as `ack` requires, as long as that many are up, and writes wait for them. Only a designated standby with all " +
 				"acknowledged writes is promoted, unless all machines vote for another. The primary must be able to reach the manager to replace a " +
 				"failed synchronous standby or, with `fallback`, to continue without one. Default: false"},
-		{Name: "takeover", Value: param.Group(&o.takeover, "takes"), Default: "0s", Idle: o.withoutPromotions, Doc: "the delays in a failover after the failure " +
+		{Name: "takeover", Label: "failover delays", Value: param.Group(&o.takeover, "takes"), Default: "0s", Idle: o.withoutPromotions, Doc: "the delays in a failover after the failure " +
 			"has been detected. Any wait for the old primary ends at once if its process was killed"},
-		{Name: "step-down", Value: param.Duration(&o.StepDown, 0, param.Day), Idle: o.alone,
+		{Name: "step-down", Label: "step-down timeout", Value: param.Duration(&o.StepDown, 0, param.Day), Idle: o.alone,
 			Doc: "the primary demotes itself to a standby after this long without responses from a majority or, with `hear: manager`, " +
 				"without contact with the manager; 0s: never. Default: 0s"},
-		{Name: "resume", Value: param.Choice(&o.resume, "never with-data always", "", "with-data", "always"),
+		{Name: "resume", Label: "resuming after restart", Value: param.Choice(&o.resume, "never with-data always", "", "with-data", "always"),
 			Idle: param.Unless(func() bool { return o.elect == "" }, "the coordinator chooses the primary"),
 			Doc: "whether a primary that restarts before it is replaced continues as the primary without an election; `with-data`: yes, " +
 				"unless it has lost its log; `always`: yes, even with no data. The standbys then discard any writes that the primary has lost. Default: " +
 				"never"},
-		{Name: "when-full", Value: param.Choice(&o.staysFull, "fail-over stay", false, true), Idle: o.withoutOwnFailover,
+		{Name: "when-full", Label: "action on a full disk", Value: param.Choice(&o.staysFull, "fail-over stay", false, true), Idle: o.withoutOwnFailover,
 			Doc: "what happens when a full disk stops the primary; `fail-over`: a standby replaces it; `stay`: it still counts as " +
 				"healthy, so there is no failover and the outage lasts until space is freed. Default: `fail-over`"},
-		{Name: "persist", Value: param.Group(&o.persist, "kind"), Default: "sync", Doc: "when a write reaches a machine's disk"},
+		{Name: "persist", Label: "persistence", Value: param.Group(&o.persist, "kind"), Default: "sync", Doc: "when a write reaches a machine's disk"},
 	}
 }
 
@@ -69,16 +69,16 @@ type takeover struct{ protocol.Stages }
 
 func (t *takeover) Params() []param.Param {
 	return []param.Param{
-		{Name: "delay", Value: param.Times(&t.Delay), Doc: "time from when a standby suspects the primary until it starts an election. " +
+		{Name: "delay", Label: "election delay", Value: param.Times(&t.Delay), Doc: "time from when a standby suspects the primary until it starts an election. " +
 			"Each standby draws its own delay, and can vote for others while it waits. Default: none"},
-		{Name: "probe", Value: param.Duration(&t.Probe, 0, param.Day), Doc: "how long the election's winner waits for a response to one " +
+		{Name: "probe", Label: "last probe timeout", Value: param.Duration(&t.Probe, 0, param.Day), Doc: "how long the election's winner waits for a response to one " +
 			"last probe of the old primary. Default: 0s"},
-		{Name: "catch-up", Value: param.Duration(&t.CatchUp, 0, param.Day),
+		{Name: "catch-up", Label: "catch-up timeout", Value: param.Duration(&t.CatchUp, 0, param.Day),
 			Doc: "the timeout of the heartbeats that a standby keeps sending to an unresponsive primary, as in MongoDB. The election's " +
 				"winner waits until its pending heartbeat times out, or for a full timeout if none is pending. Default: 0s"},
-		{Name: "takes", Value: param.Times(&t.Takes), Default: "0s", Doc: "how long the promotion itself takes: the time from the end of " +
+		{Name: "takes", Label: "promotion time", Value: param.Times(&t.Takes), Default: "0s", Doc: "how long the promotion itself takes: the time from the end of " +
 			"the other delays until the new primary accepts requests"},
-		{Name: "linger", Value: param.Duration(&t.Linger, 0, param.Day),
+		{Name: "linger", Label: "standby switch delay", Value: param.Duration(&t.Linger, 0, param.Day),
 			Doc: "how long the other standbys wait, from the old primary's last message, before they replicate from the new primary. " +
 				"This delays writes that need their acknowledgement. Default: 0s"},
 	}
@@ -92,13 +92,13 @@ type persist struct {
 
 func (p *persist) Params() []param.Param {
 	return []param.Param{
-		{Name: "kind", Value: param.Choice(&p.mode, "sync write-back snapshot none", protocol.Synced, protocol.WrittenBack, protocol.Snapshots, protocol.Volatile),
+		{Name: "kind", Label: "persistence", Value: param.Choice(&p.mode, "sync write-back snapshot none", protocol.Synced, protocol.WrittenBack, protocol.Snapshots, protocol.Volatile),
 			Doc: "how writes are made durable; `sync`: a machine syncs each write to disk before it acknowledges it; `write-back`: " +
 				"writes are synced periodically, so a machine crash loses the latest writes but a process kill loses none; `snapshot`: writes are saved " +
 				"periodically, and both a crash and a kill lose the latest ones; `none`: writes never reach the disk. Default: sync"},
-		{Name: "every", Value: param.Duration(&p.every, time.Millisecond, param.Day), Doc: "time between two write-backs or snapshots; with `save`, how often its conditions are checked; default: 1s",
+		{Name: "every", Label: "flush interval", Value: param.Duration(&p.every, time.Millisecond, param.Day), Doc: "time between two write-backs or snapshots; with `save`, how often its conditions are checked; default: 1s",
 			Idle: param.Unless(func() bool { return p.mode == protocol.WrittenBack || p.mode == protocol.Snapshots }, "the kind is neither write-back nor snapshot")},
-		{Name: "save", Value: param.Text(&p.save), Idle: param.Unless(func() bool { return p.mode == protocol.Snapshots }, "the kind is not snapshot"),
+		{Name: "save", Label: "snapshot conditions", Value: param.Text(&p.save), Idle: param.Unless(func() bool { return p.mode == protocol.Snapshots }, "the kind is not snapshot"),
 			Doc: "conditions for a snapshot, as pairs of seconds and writes like Redis's `save`. With `300 100 60 10000`, a snapshot is " +
 				"taken once 300 seconds and 100 writes, or 60 seconds and 10000 writes, have passed since the last one. Default: no conditions"},
 	}

@@ -32,13 +32,13 @@ type switchovers struct {
 
 func (o *options) switchoverParams() []param.Param {
 	return []param.Param{
-		{Name: "failback", Value: param.OrOff(param.Duration(&o.failback, time.Millisecond, param.Day)), Idle: o.withoutPreference,
+		{Name: "failback", Label: "failback delay", Value: param.OrOff(param.Duration(&o.failback, time.Millisecond, param.Day)), Idle: o.withoutPreference,
 			Doc: "with `prefer`; how long a preferred machine must be back before a switchover makes it the primary again (MongoDB's " +
 				"priority takeover). With this key, a preferred machine also starts as the primary. Default: off"},
 		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.withoutSwitchovers,
 			Doc: "how long a standby may take to catch up in a planned switchover (the `transfer` fault, or `failback`). If it needs " +
 				"longer, it does not take over. The primary rejects writes for at most this long while it waits. Default: 10s"},
-		{Name: "switchover-takes", Value: param.Duration(&o.shutdown, 0, param.Day), Idle: o.withoutSwitchovers,
+		{Name: "switchover-takes", Label: "switchover time", Value: param.Duration(&o.shutdown, 0, param.Day), Idle: o.withoutSwitchovers,
 			Doc: "how long the old primary takes to shut down in a switchover. Promoting the new primary then takes `takeover.takes`. Default: 0s"},
 	}
 }

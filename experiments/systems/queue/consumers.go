@@ -22,7 +22,7 @@ const (
 
 func (o *options) dispatchParam() param.Param {
 	return param.Param{
-		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
+		Name: "dispatch", Label: "dispatch mode", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
 		Doc: "how messages reach the machines of the called service; direct: each machine is a competing consumer with its own prefetch limit. " +
 			"Messages go to the consumers in turn, bypassing any load balancer, and skipping consumers that are full or down; " +
 			"balanced: messages go through the service's load balancer, as with a push subscription, so a failed machine can use up the whole prefetch limit; " +
@@ -33,7 +33,7 @@ func (o *options) dispatchParam() param.Param {
 
 func (o *options) heartbeatsParam() param.Param {
 	return param.Param{
-		Name: "heartbeats", Idle: o.noHeartbeats, Value: param.Bool(&o.heartbeats),
+		Name: "heartbeats", Label: "consumer heartbeats", Idle: o.noHeartbeats, Value: param.Bool(&o.heartbeats),
 		Doc: "true: the queue detects failed consumers by heartbeats, as RabbitMQ does. " +
 			"A paused, crashed or partitioned consumer still gets messages up to its prefetch limit, and holds them for two to three times `worker-timeout`; " +
 			"false: consumers poll, so an unresponsive consumer gets no more messages; default: false",

@@ -81,13 +81,13 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
 			Doc: "the machines that store the messages. Several machines form a Raft group, which is available while a majority is up. The first machine is the initial leader"},
-		{Name: "managed", Value: param.Bool(&o.managed),
+		{Name: "managed", Label: "managed queue", Value: param.Bool(&o.managed),
 			Doc: "true: the queue is a managed service that spans several zones. " +
 				"Faults that target sites or random machines do not affect it, and `nines spof` fails it only as a whole. " +
 				"A fault that names the queue models an outage of the managed service; default: false"},
 		{Name: "calls", Value: param.Systems(&o.calls),
 			Doc: "the system that consumes the messages, and the policies for calls to it. A successful response acknowledges the message. Default: none, so clients fetch the messages themselves"},
-		{Name: "prefetch", Idle: o.pulled, Value: param.Int(&o.Prefetch, 1, prefetchMax), Default: "10",
+		{Name: "prefetch", Label: "prefetch limit", Idle: o.pulled, Value: param.Int(&o.Prefetch, 1, prefetchMax), Default: "10",
 			Doc: "maximum number of messages that the consumers process at once. " +
 				"The limit is a total across all machines of the called system, unless `prefetch-per-machine` is true. " +
 				"A job counts until it finishes, even after the visibility timeout. Throughput is at most prefetch / (round trip + service time)"},
@@ -95,16 +95,16 @@ func (o *options) Params() []param.Param {
 			Doc: "true: `prefetch` applies to each consumer machine. Behind a load balancer, it is multiplied by the number of machines; " +
 				"false: `prefetch` is divided equally among the consumers; default: false"},
 		o.dispatchParam(),
-		{Name: "visibility", Idle: o.pulledOnce, Value: param.Duration(&o.Visibility, time.Millisecond, param.Day), Default: "30s",
+		{Name: "visibility", Label: "visibility timeout", Idle: o.pulledOnce, Value: param.Duration(&o.Visibility, time.Millisecond, param.Day), Default: "30s",
 			Doc: "visibility timeout: how long a delivered message is hidden from other consumers. If it is not acknowledged by then, it is redelivered"},
-		{Name: "deliveries", Idle: o.once, Value: param.Or(param.Int(&o.Deliveries, 1, protocol.DeliveriesMax), "unlimited", &o.Unlimited), Default: "20", Doc: "delivery limit: the queue gives up on a message after this many unacknowledged deliveries. A worker that fails every message therefore receives each message this many times"},
+		{Name: "deliveries", Label: "delivery limit", Idle: o.once, Value: param.Or(param.Int(&o.Deliveries, 1, protocol.DeliveriesMax), "unlimited", &o.Unlimited), Default: "20", Doc: "delivery limit: the queue gives up on a message after this many unacknowledged deliveries. A worker that fails every message therefore receives each message this many times"},
 		{Name: "late-acknowledgement", Idle: o.once, Value: param.Choice(&o.Late, "unless-taken refused deletes", protocol.DeletesUnlessTaken, protocol.NeverDeletes, protocol.AlwaysDeletes), Default: "unless-taken",
 			Doc: "what happens when a consumer acknowledges a message after the visibility timeout; unless-taken: the message is deleted, unless it has been redelivered; " +
 				"refused: it is never deleted, as in SQS FIFO queues; deletes: it is always deleted"},
-		{Name: "requeue", Idle: o.noRequeue, Value: param.Maybe(&o.Requeue, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
+		{Name: "requeue", Label: "redelivery delay", Idle: o.noRequeue, Value: param.Maybe(&o.Requeue, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
 			Doc: "delay before a message is redelivered after its consumer failed or the connection broke. The message goes ahead of all newer ones. " +
 				"Use `0s` for RabbitMQ's basic.reject; default: at the visibility timeout"},
-		{Name: "count-refusals", Idle: o.pulled, Value: param.Bool(&o.CountRefusals), Default: "false",
+		{Name: "count-refusals", Label: "counting of refusals", Idle: o.pulled, Value: param.Bool(&o.CountRefusals), Default: "false",
 			Doc: "true: a delivery that is rejected unprocessed (connection refused, full queue, rate limit) counts towards the delivery limit like a failed one, " +
 				"as when Lambda throttles a function behind SQS; false: it does not count, and the message is tried again after a second, " +
 				"or at once if its consumer is down and another is up"},
@@ -112,26 +112,26 @@ func (o *options) Params() []param.Param {
 			Doc: "how long the queue takes to detect that a worker has crashed, paused or become unreachable, capped at `visibility`. The worker's deliveries then fail. " +
 				"They count towards the delivery limit only if the worker is a direct consumer (see `dispatch`); default: they fail after `visibility`, and always count"},
 		o.heartbeatsParam(),
-		{Name: "ordered", Idle: o.once, Value: param.Bool(&o.Ordered),
+		{Name: "ordered", Label: "ordered delivery", Idle: o.once, Value: param.Bool(&o.Ordered),
 			Doc: "true: a message is delivered only after all older messages with the same key have left the queue, as in an SQS message group. " +
 				"Give the workload several keys, or only one message is processed at a time; default: false"},
-		{Name: "retention", Idle: o.unread, Value: param.OrOff(param.Duration(&o.Options.Retention, time.Millisecond, 3650*param.Day)),
+		{Name: "retention", Label: "retention time", Idle: o.unread, Value: param.OrOff(param.Duration(&o.Options.Retention, time.Millisecond, 3650*param.Day)),
 			Doc: "how long messages are kept. An older message is deleted, and counts as lost, as soon as no visibility timeout hides it. Dead letters are kept; default: no limit"},
-		{Name: "poison", Idle: o.pulledOnce, Value: param.Share(&o.Poison), Default: "0%",
+		{Name: "poison", Label: "share of poison messages", Idle: o.pulledOnce, Value: param.Share(&o.Poison), Default: "0%",
 			Doc: "share of poison messages, which fail on every delivery. The worker does the whole job each time, but does not acknowledge the message. " +
 				"The policies in `calls` do not see this as a failure"},
-		{Name: "dead-letters", Idle: o.neverGivesUp, Value: param.Bool(&o.deadLetters), Default: "true", Doc: "true: messages that reach the delivery limit are kept in a dead-letter queue; false: they are deleted"},
-		{Name: "guarantee", Value: param.Choice(&o.AtMostOnce, "at-least-once at-most-once", false, true), Default: "at-least-once",
+		{Name: "dead-letters", Label: "dead-letter queue", Idle: o.neverGivesUp, Value: param.Bool(&o.deadLetters), Default: "true", Doc: "true: messages that reach the delivery limit are kept in a dead-letter queue; false: they are deleted"},
+		{Name: "guarantee", Label: "delivery guarantee", Value: param.Choice(&o.AtMostOnce, "at-least-once at-most-once", false, true), Default: "at-least-once",
 			Doc: "the delivery guarantee; at-least-once: a message is deleted when its consumer acknowledges it, so it can be handled twice; " +
 				"at-most-once: a message is deleted before it is delivered, so it can be lost"},
-		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "true: acknowledge a published message only after it is synced to disk, on a majority of the machines if there are several; " +
+		{Name: "sync", Label: "sync before ack", Value: param.Bool(&o.sync), Default: "true", Doc: "true: acknowledge a published message only after it is synced to disk, on a majority of the machines if there are several; " +
 			"false: acknowledge it without waiting for the disk, so a crash can lose it"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes. The queue syncs before it acknowledges a published message, and again before it delivers the message. " +
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes. The queue syncs before it acknowledges a published message, and again before it delivers the message. " +
 			"Each write takes another 20us, unless this is 0s"},
-		{Name: "election", Idle: o.noElection, Value: param.Duration(&o.election, 10*time.Millisecond, param.Day),
+		{Name: "election", Label: "election timeout", Idle: o.noElection, Value: param.Duration(&o.election, 10*time.Millisecond, param.Day),
 			Doc: "election timeout of a replicated queue: how long followers wait for an unresponsive leader. The election then takes another 200ms. " +
 				"Followers notice immediately if the leader's process is killed. The heartbeat interval is a tenth of this timeout; default: 1s, or no timeout if `poll` is set"},
-		{Name: "poll", Idle: o.alone, Value: param.OrOff(param.Duration(&o.poll, 10*time.Millisecond, param.Day)),
+		{Name: "poll", Label: "leader poll interval", Idle: o.alone, Value: param.OrOff(param.Duration(&o.poll, 10*time.Millisecond, param.Day)),
 			Doc: "how often each follower checks whether the leader is unresponsive, like RabbitMQ's failure detector. " +
 				"If so, the follower waits one more such interval, plus up to 1s, and then starts an election. " +
 				"It waits only 100 to 600ms if the leader's process is killed, or if `election` expires before the check; default: only `election` applies"},
@@ -151,7 +151,7 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that the queue calls for each message; default: write; if the system has no `write`, its first operation"},
+		{Name: "do", Label: "operation", Value: param.Text(&c.verb), Doc: "the operation or endpoint that the queue calls for each message; default: write; if the system has no `write`, its first operation"},
 	}, c.Policies.Params()...)
 }
 

@@ -64,27 +64,27 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but own no keys, by site; if there are any, only these serve clients"},
-		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "the replication factor (N): how many replicas hold each key, spread " +
+		{Name: "copies", Label: "replication factor", Value: param.Int(&o.copies, 1), Doc: "the replication factor (N): how many replicas hold each key, spread " +
 			"evenly over the sites; default: 3, or all if there are fewer"},
-		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "the replication factor for each site, such as `{east: 3, west: 3}`; use it instead of `copies`"},
-		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Idle: o.withoutChoice, Doc: "virtual nodes: how many positions each " +
+		{Name: "copies-at", Label: "copies", Value: param.Places(&o.bySite), Doc: "the replication factor for each site, such as `{east: 3, west: 3}`; use it instead of `copies`"},
+		{Name: "tokens", Label: "virtual nodes", Value: param.Int(&o.tokens, 1, 256), Default: "16", Idle: o.withoutChoice, Doc: "virtual nodes: how many positions each " +
 			"replica has on the hash ring; more tokens spread the keys more evenly"},
 		{Name: "read", Label: "read quorum", Value: levelParam(&o.read, levelNames), Default: "quorum",
 			Doc: "how many replicas a read waits for (R), unless the caller sets `read-level`; `quorum`: a majority; `local-one`: one at " +
 				"the coordinator's site; `local-quorum`: a majority at the coordinator's site; `each-quorum`: a majority at each site"},
 		{Name: "write", Label: "write quorum", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "how many replicas a write waits for (W), " +
 			"unless the caller sets `write-level`; the levels are those of `read`, plus `any`, for which a stored hint is enough"},
-		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator", Idle: o.alone,
+		{Name: "hints", Label: "hinted handoff", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator", Idle: o.alone,
 			Doc: "where writes for an unreachable replica are kept until it returns (hinted handoff); `coordinator`: on the coordinator, " +
 				"as in Cassandra, and the hint counts as an acknowledgement only with `write: any`; `sloppy`: on a substitute replica that counts " +
 				"towards the quorum, as in Dynamo, so a read can miss an acknowledged write. That needs more machines than `copies`"},
 		{Name: "hint-window", Value: param.Duration(&o.HintWindow, 0, 365*param.Day), Default: "3h", Idle: o.withoutHints,
 			Doc: "a coordinator stops storing hints for a replica that it has considered down for this long (Cassandra's " +
 				"max_hint_window); the substitute replicas of `hints: sloppy` have no such limit"},
-		{Name: "tombstone-grace", Value: param.Duration(&o.Grace, 0, 365*param.Day), Default: "10d",
+		{Name: "tombstone-grace", Label: "tombstone grace period", Value: param.Duration(&o.Grace, 0, 365*param.Day), Default: "10d",
 			Doc: "how long tombstones and hints are kept (Cassandra's gc_grace_seconds). A replica that has not learned of a delete by " +
 				"then brings the deleted value back: see the measure `zombies`"},
-		{Name: "repair", Value: param.Choice(&o.Repair, "off async blocking blocking-all", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking, protocol.RepairBlockingAll), Default: "async", Idle: o.alone,
+		{Name: "repair", Label: "read repair", Value: param.Choice(&o.Repair, "off async blocking blocking-all", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking, protocol.RepairBlockingAll), Default: "async", Idle: o.alone,
 			Doc: "read repair; `async`: a read compares all replicas (at a `local-` level, those at its site) in the background and updates the stale ones; `blocking`: as in " +
 				"Cassandra 4, a read queries only as many replicas as its consistency level needs, nearest first, and updates them before it responds, " +
 				"so a read at level `one` repairs nothing; `blocking-all`: like `async`, but the replicas that counted towards the level are updated " +
@@ -93,15 +93,15 @@ func (o *options) Params() []param.Param {
 			Doc: "with `repair: blocking`; how long a read waits before it queries one more replica: a percentile of the coordinator's " +
 				"recent read latencies, or a fixed time. With `off`, reads that go to a failed replica fail until the coordinator marks it as down. " +
 				"Default: p99, as in Cassandra"},
-		{Name: "anti-entropy", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Idle: o.alone, Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
+		{Name: "anti-entropy", Label: "anti-entropy interval", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Idle: o.alone, Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
 		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica. " +
 			"A request fails if too few respond in time, and a replica that sent nothing meanwhile is marked as down; keep it above the round-trip time"},
-		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine probes the replicas that " +
+		{Name: "probe", Label: "probe interval", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine probes the replicas that " +
 			"it has marked as down, delivers its hints and purges expired tombstones"},
-		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
+		{Name: "ties", Label: "tie-breaker", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
 			Doc: "which of two writes with the same timestamp wins; `value`: a delete, or else the greater value; `arrival`: the first " +
 				"to arrive, which is a deliberate bug"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
 			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),

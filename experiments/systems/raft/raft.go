@@ -66,39 +66,39 @@ func (o *Options) Params() []param.Param {
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "voters", Value: param.Text(&o.voters), Doc: "the sites or machines, such as `A+B1`, that are members at the start. The " +
 			"other machines become members only through a `join` fault. Default: all"},
-		{Name: "first", Value: param.Text(&o.first), Doc: "the site or machine that starts an election as soon as the run begins, and so " +
+		{Name: "first", Label: "first leader", Value: param.Text(&o.first), Doc: "the site or machine that starts an election as soon as the run begins, and so " +
 			"becomes the first leader; `none`: all members wait for their election timeouts; default: a machine in `prefer`, or else the first " +
 			"voter"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Doc: "sites or machines, such as B or A2+A3, that should lead. Any other leader transfers its leadership to one of them that has caught up. Default: no preference"},
-		{Name: "election", Value: param.Times(&h.Election), Default: "uniform(150ms, 300ms)",
+		{Name: "prefer", Label: "preferred leader", Value: param.Text(&o.prefer), Doc: "sites or machines, such as B or A2+A3, that should lead. Any other leader transfers its leadership to one of them that has caught up. Default: no preference"},
+		{Name: "election", Label: "election timeout", Value: param.Times(&h.Election), Default: "uniform(150ms, 300ms)",
 			Doc: "the election timeout: how long a member waits to hear from a leader before it starts an election. A new value is drawn " +
 				"for each wait. The minimum election timeout, which other keys refer to, is estimated as the smallest of 1,000 samples"},
-		{Name: "heartbeat", Value: param.Duration(&h.Heartbeat, time.Millisecond, param.Day), Default: "50ms", Doc: "time between two heartbeats of the leader"},
-		{Name: "pre-vote", Value: param.Bool(&h.PreVote), Default: "true", Doc: "whether a member checks that a majority would vote for " +
+		{Name: "heartbeat", Label: "heartbeat interval", Value: param.Duration(&h.Heartbeat, time.Millisecond, param.Day), Default: "50ms", Doc: "time between two heartbeats of the leader"},
+		{Name: "pre-vote", Label: "pre-vote", Value: param.Bool(&h.PreVote), Default: "true", Doc: "whether a member checks that a majority would vote for " +
 			"it before it starts an election. With `false`, a member that returns from a network partition deposes the leader"},
-		{Name: "check-quorum", Value: param.Bool(&h.CheckQuorum), Default: "true", Doc: "whether a leader steps down after the minimum " +
+		{Name: "check-quorum", Label: "quorum check", Value: param.Bool(&h.CheckQuorum), Default: "true", Doc: "whether a leader steps down after the minimum " +
 			"election timeout without contact with a majority. Members that are in contact with a leader then also ignore candidates"},
-		{Name: "reads", Value: param.Choice(&h.Reads, "index log lease local", host.ReadIndex, host.ReadLog, host.ReadLease, host.ReadLocal), Default: "index",
+		{Name: "reads", Label: "read mode", Value: param.Choice(&h.Reads, "index log lease local", host.ReadIndex, host.ReadLog, host.ReadLease, host.ReadLocal), Default: "index",
 			Doc: "how reads are served; `index`: by the leader, after a round of heartbeats confirms its leadership (ReadIndex); `log`: " +
 				"by the leader, after it has committed a log entry; `lease`: by the leader, at once while its lease lasts, which assumes bounded clock " +
 				"drift; `local`: by any member from its own data, which may be stale"},
-		{Name: "lease", Value: param.Duration(&h.Lease, time.Millisecond, param.Day),
+		{Name: "lease", Label: "lease length", Value: param.Duration(&h.Lease, time.Millisecond, param.Day),
 			Idle: param.Unless(func() bool { return h.Defect != host.UnconfirmedReads }, "with the defect unconfirmed-reads, a leader's lease never ends"),
 			Doc: "with `reads: lease`; how long the leader's lease lasts, counted from when it sent a message that a majority " +
 				"acknowledged. A lease longer than the minimum election timeout allows stale reads. Default: 90% of that timeout"},
-		{Name: "batch", Value: param.Int(&h.Batch, 1, 1_000_000), Default: "256", Doc: "the maximum number of log entries in one " +
+		{Name: "batch", Label: "batch size", Value: param.Int(&h.Batch, 1, 1_000_000), Default: "256", Doc: "the maximum number of log entries in one " +
 			"message. Writes are batched while the leader's disk is busy or the pipeline is full"},
-		{Name: "linger", Value: param.Duration(&h.Linger, 0, param.Day), Default: "0s", Doc: "the longest time that a write waits for others to join its batch"},
-		{Name: "pipeline", Value: param.Int(&h.Pipeline, 1, 10_000), Default: "256", Doc: "how many batches the leader sends to a " +
+		{Name: "linger", Label: "batch wait time", Value: param.Duration(&h.Linger, 0, param.Day), Default: "0s", Doc: "the longest time that a write waits for others to join its batch"},
+		{Name: "pipeline", Label: "pipeline depth", Value: param.Int(&h.Pipeline, 1, 10_000), Default: "256", Doc: "how many batches the leader sends to a " +
 			"follower without waiting for a response; 1: no pipelining"},
-		{Name: "snapshots", Value: param.Int(&h.Snapshots, 0, 1_000_000_000), Default: "10000", Doc: "the number of log entries between a member's " +
+		{Name: "snapshots", Label: "entries per snapshot", Value: param.Int(&h.Snapshots, 0, 1_000_000_000), Default: "10000", Doc: "the number of log entries between a member's " +
 			"snapshots. After a snapshot, the member's disk keeps only the snapshot and later entries, and a restart reads only those. The entries " +
 			"since the previous snapshot stay in memory for slow followers. 0: no snapshots"},
-		{Name: "deduplicate", Value: param.Int(&h.Deduplicate, 0, 1_000_000), Default: "0",
+		{Name: "deduplicate", Label: "deduplication window", Value: param.Int(&h.Deduplicate, 0, 1_000_000), Default: "0",
 			Doc: "how many recent writes the group remembers in order to deduplicate retries. A retry of a remembered write gets the " +
 				"original response and is not applied again. A retry of an older write is applied again without an error, because there are no client " +
 				"sessions that could expire. 0: no deduplication, so every retry may write again"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes"},
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes"},
 		{Name: "defect", Value: param.Choice(&h.Defect, "none volatile-votes early-ack any-log unconfirmed-reads", host.NoDefect, host.VolatileVotes, host.EarlyAck, host.AnyLog, host.UnconfirmedReads), Default: "none",
 			Doc: "a deliberate bug, which the consistency checks should find; `volatile-votes`: a crash erases a member's votes; " +
 				"`early-ack`: members respond before their disks have synced; `any-log`: voters accept a candidate whose log is behind theirs; " +

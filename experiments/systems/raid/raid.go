@@ -76,56 +76,56 @@ func (o *options) Params() []param.Param {
 				"all data disks, with a dedicated parity disk; 4: block-level striping with a dedicated parity disk; 5: " +
 				"rotating parity; 6: double parity (P and Q); 10: striped mirrors; rs: Reed–Solomon"},
 		{Name: "disks", Value: param.Int(&o.Disks, 1, 255), Default: "8", Doc: "number of disks in an array"},
-		{Name: "checks", Value: param.Int(&o.Checks, 1, 254),
+		{Name: "checks", Label: "parity disks", Value: param.Int(&o.Checks, 1, 254),
 			Doc: "number of parity chunks per stripe, for `level: rs` only. The array survives that many disk failures; default: 2"},
-		{Name: "copies", Value: param.Int(&o.Copies, 2, 255), Doc: "number of disks that hold each chunk, for `level: 10` only; default: 2"},
-		{Name: "spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
+		{Name: "copies", Label: "mirror copies", Value: param.Int(&o.Copies, 2, 255), Doc: "number of disks that hold each chunk, for `level: 10` only; default: 2"},
+		{Name: "spares", Label: "hot spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
 			Doc: "number of hot spares. A spare replaces a failed disk, and the rebuild starts immediately. If a `fail` fault specifies " +
 				"a repair time, that time includes the rebuild, so a spare only saves the wait for the delivery of a new disk"},
 		{Name: "fidelity", Value: param.Choice(&o.counters, "bytes counters", false, true), Default: "bytes",
 			Doc: "how much detail is simulated. `bytes`: store real data and serve workloads; a failed disk is missing until its repair time has " +
 				"passed; only then is its written data copied to the new disk. `counters`: only track which disks have failed, which is fast enough to simulate years many times over"},
 		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "number of identical arrays, for `fidelity: counters` only"},
-		{Name: "chunk", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used"},
-		{Name: "capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},
-		{Name: "disk", Value: param.Choice(&o.spinning, "ssd hdd", false, true), Default: "ssd",
+		{Name: "chunk", Label: "chunk size", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used"},
+		{Name: "capacity", Label: "disk capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},
+		{Name: "disk", Label: "disk type", Value: param.Choice(&o.spinning, "ssd hdd", false, true), Default: "ssd",
 			Doc: "the type of disk. `ssd`: 100us per read, 20us per write, 500 MB/s; `hdd`: 7200 rpm, 5.5 ms mean seek time, 150 MB/s"},
-		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Doc: "sequential speed of one disk, such as 270MB/s; default: the speed of the type set in `disk`"},
-		{Name: "block", Value: param.Size(&o.block), Default: "4KiB", Idle: o.idleBlock,
+		{Name: "transfer", Label: "disk speed", Value: param.Bandwidth(&o.transfer), Doc: "sequential speed of one disk, such as 270MB/s; default: the speed of the type set in `disk`"},
+		{Name: "block", Label: "block size", Value: param.Size(&o.block), Default: "4KiB", Idle: o.idleBlock,
 			Doc: "how many bytes an operation reads or writes, rounded up to whole sectors (with `level: " +
 				"3`, to whole sectors on every disk). A workload's key n addresses the n-th block"},
-		{Name: "request", Value: param.Choice(&o.stripes, "block stripe", false, true), Default: "block", Idle: ofBytes,
+		{Name: "request", Label: "request unit", Value: param.Choice(&o.stripes, "block stripe", false, true), Default: "block", Idle: ofBytes,
 			Doc: "what one operation reads or writes. `block`: one block; `stripe`: a whole stripe, so that a workload's key n addresses the n-th stripe"},
-		{Name: "order", Value: param.Choice(&o.sequential, "keys sequential", false, true), Default: "keys", Idle: ofBytes,
+		{Name: "order", Label: "access pattern", Value: param.Choice(&o.sequential, "keys sequential", false, true), Default: "keys", Idle: ofBytes,
 			Doc: "the access pattern. `keys`: an operation accesses the block that its key addresses; `sequential`: " +
 				"it ignores its key and continues where the previous operation ended, as when a file is read"},
-		{Name: "rebuild", Value: param.ShareOrBandwidth(&o.rebuild, &o.rebuildSpeed), Default: "100%",
+		{Name: "rebuild", Label: "rebuild rate", Value: param.ShareOrBandwidth(&o.rebuild, &o.rebuildSpeed), Default: "100%",
 			Doc: "throttles rebuilds and scrubs to leave room for the workload. Give either the share of the " +
 				"time that they may use (at least 1%) or their maximum speed per disk. If the fault specifies no repair " +
 				"time, as with `repair: {delivery: 2d}`, this limit determines how long a repair takes"},
 		{Name: "journal", Value: param.Bool(&o.journal), Default: "false", Idle: ofBytes, Doc: "write to a journal first, so that a crash leaves no write half done. Without a journal, a crash can tear blocks of several sectors, and parity may no longer match the data (the write hole)"},
-		{Name: "verify", Value: param.Bool(&o.verify), Default: "true", Idle: ofBytes,
+		{Name: "verify", Label: "sector checksums", Value: param.Bool(&o.verify), Default: "true", Idle: ofBytes,
 			Doc: "keep a checksum of every sector, to detect silent corruption; `false`: trust whatever a disk returns"},
-		{Name: "latent", Value: param.Times(&o.latent),
+		{Name: "latent", Label: "time to a latent error", Value: param.Times(&o.latent),
 			Doc: "time until a disk develops a latent sector error (an unreadable sector that " +
 				"has not been detected), for `fidelity: counters` only; default: never"},
-		{Name: "unreadable", Value: param.Number(&o.unreadable, 0, 1e-9), Idle: param.Unless(func() bool { return o.Level != raid.Level0 }, "level 0 has no redundancy to rebuild from"),
+		{Name: "unreadable", Label: "URE rate", Value: param.Number(&o.unreadable, 0, 1e-9), Idle: param.Unless(func() bool { return o.Level != raid.Level0 }, "level 0 has no redundancy to rebuild from"),
 			Doc: "the rate of unrecoverable read errors (URE) per bit that a rebuild reads, such as 1e-14. A rebuild reads whole " +
 				"disks. With `fidelity: bytes`, an error occurs when the rebuild reaches it. With `fidelity: counters`, errors are sampled for " +
 				"whole disks as soon as the array has no redundancy left, even if a rebuild is half done; default: none"},
-		{Name: "scrub", Value: param.Times(&o.scrub),
+		{Name: "scrub", Label: "scrub interval", Value: param.Times(&o.scrub),
 			Doc: "how often the disks are scanned for damaged sectors. With `fidelity: bytes`, this is the time from the end of one scrub to the " +
 				"start of the next. With `fidelity: counters`, it is how long a latent sector error stays undetected; default: no scrub"},
-		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Idle: o.idleRenew,
+		{Name: "renew", Label: "renewal after data loss", Value: param.Bool(&o.renew), Default: "true", Idle: o.idleRenew,
 			Doc: "whether an array restarts with new disks after a data loss. This applies if a fault gives the disks a time to failure " +
 				"(`life`). The mean time between losses is then the mean time to data loss (MTTDL). With `false`, the array continues with its remaining " +
 				"disks. It always continues if it serves a workload, or if it has `fidelity: bytes` and lost data during a rebuild"},
-		{Name: "estimate", Value: param.Choice(&o.estimate, "auto runs exact sampling", automatically, byRuns, exactly, bySampling), Default: "auto",
+		{Name: "estimate", Label: "estimation method", Value: param.Choice(&o.estimate, "auto runs exact sampling", automatically, byRuns, exactly, bySampling), Default: "auto",
 			Idle: param.Unless(func() bool { return o.counters }, "fidelity is not counters"),
 			Doc: "how P(loss) and mtbf(loss) are estimated with `fidelity: counters`. `runs`: count the losses in the " +
 				"runs; `exact`: solve the Markov chain; `sampling`: use importance sampling; `auto`: count, but if there are too " +
 				"few losses, solve the chain if possible and otherwise sample. See `nines explain rare`"},
-		{Name: "machines", Value: param.Place(&o.Replicas), Default: "1", Doc: "where the controller runs; it is always one machine"},
+		{Name: "machines", Label: "controller", Value: param.Place(&o.Replicas), Default: "1", Doc: "where the controller runs; it is always one machine"},
 	}
 }
 

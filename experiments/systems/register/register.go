@@ -59,25 +59,25 @@ func (o *options) Params() []param.Param {
 			Doc: "the replication protocol; `abd`: linearizable, and needs a majority of the replicas; `lww`: the last writer wins, and one replica is enough"},
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but hold no data, by site; if there are any, only these serve clients"},
-		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N); default: all"},
+		{Name: "copies", Label: "replication factor", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N); default: all"},
 		{Name: "read", Label: "read quorum", Value: param.Int(&o.read, 1), Doc: "replicas a read waits for (R); default: a majority for abd, 1 for lww"},
 		{Name: "write", Label: "write quorum", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd, 1 for lww"},
-		{Name: "repair", Value: param.Maybe(&o.repair, func(into *protocol.Repair) param.Value {
+		{Name: "repair", Label: "read repair", Value: param.Maybe(&o.repair, func(into *protocol.Repair) param.Value {
 			return param.Choice(into, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking)
 		}), Doc: "what a read does about stale replicas; `off`: nothing; `async`: it sends them the newest version; `blocking`: it also " +
 			"waits until they have that version; default: `blocking` for `abd`, which writes back to a majority, and `off` for `lww`"},
-		{Name: "versions", Value: param.Maybe(&o.versions, func(into *protocol.Versions) param.Value {
+		{Name: "versions", Label: "version ordering", Value: param.Maybe(&o.versions, func(into *protocol.Versions) param.Value {
 			return param.Choice(into, "counters clocks", protocol.Counters, protocol.Clocks)
 		}), Doc: "how writes are ordered; `counters`: by a logical counter, whose highest value is read from a quorum before each write; " +
 			"`clocks`: by the clock of the coordinator, which is the machine that serves the client; default: `counters` for `abd`, `clocks` for " +
 			"`lww`"},
-		{Name: "ties", Value: param.Choice(&o.ties, "operation node", protocol.TiesByOperation, protocol.TiesByNode), Default: "operation",
+		{Name: "ties", Label: "tie-breaker", Value: param.Choice(&o.ties, "operation node", protocol.TiesByOperation, protocol.TiesByNode), Default: "operation",
 			Doc: "the tie-breaker for versions with the same counter; `operation`: the ID of the write; `node`: the ID of the " +
 				"coordinator, which is a deliberate bug"},
-		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "whether a replica syncs a write to disk before acknowledging " +
+		{Name: "sync", Label: "sync before ack", Value: param.Bool(&o.sync), Default: "true", Doc: "whether a replica syncs a write to disk before acknowledging " +
 			"it. With `false`, a crash can lose acknowledged writes"},
 		{Name: "quorum-timeout", Value: param.Duration(&o.timeout, time.Microsecond, param.Day), Default: "500ms", Doc: "how long a coordinator waits for replicas; keep it below the clients' deadline"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
 			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 	}

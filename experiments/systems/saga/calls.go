@@ -31,11 +31,11 @@ func (c *call) Params() []param.Param {
 		}
 	}
 	return append([]param.Param{
-		{Name: "to", Value: param.System(&c.to), Doc: "the system to call, if the call is not named after it; default: the name of the call"},
-		{Name: "do", Value: param.Text(&c.verb),
+		{Name: "to", Label: "called system", Value: param.System(&c.to), Doc: "the system to call, if the call is not named after it; default: the name of the call"},
+		{Name: "do", Label: "operation", Value: param.Text(&c.verb),
 			Doc: "what to request: an operation such as `reserve`, or an endpoint of a service; " +
 				"default: `write` if the called system supports it, otherwise its first operation"},
-		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "which data key the call uses. `same`: the key of the order; `user`: one key per user"},
+		{Name: "key", Label: "data key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "which data key the call uses. `same`: the key of the order; `user`: one key per user"},
 	}, around...)
 }
 
@@ -49,10 +49,10 @@ type step struct {
 func (s *step) Params() []param.Param {
 	own := s.call.Params()
 	return append(own[:2:2], append([]param.Param{
-		{Name: "undo", Value: param.MaybeGroup(&s.undo, "do"),
+		{Name: "undo", Label: "compensation", Value: param.MaybeGroup(&s.undo, "do"),
 			Doc: "the compensating call that undoes this step. It uses the step's key and " +
 				"timeout; default: none, so the step's effect remains if the order fails"},
-		{Name: "persist", Value: param.Bool(&s.persistent), Default: "false",
+		{Name: "persist", Label: "endless retries", Value: param.Bool(&s.persistent), Default: "false",
 			Doc: "whether to retry the step indefinitely. `true`: retry with backoff until the step succeeds or is declined. This suits " +
 				"a step that cannot be undone, and all later steps; `false`: undo the order once the step's retries are exhausted"},
 	}, own[2:]...)...)
@@ -66,8 +66,8 @@ type undo struct {
 
 func (u *undo) Params() []param.Param {
 	return []param.Param{
-		{Name: "do", Value: param.Text(&u.verb), Needed: true, Doc: "the operation or endpoint that undoes the step, such as refund"},
-		{Name: "to", Value: param.System(&u.to), Doc: "the system that receives the compensating call; default: the system that the step calls"},
+		{Name: "do", Label: "compensating operation", Value: param.Text(&u.verb), Needed: true, Doc: "the operation or endpoint that undoes the step, such as refund"},
+		{Name: "to", Label: "compensating system", Value: param.System(&u.to), Doc: "the system that receives the compensating call; default: the system that the step calls"},
 		{Name: "attempts", Value: param.Int(&u.attempts, 1, 1000),
 			Doc: "after this many failed attempts, the saga gives up compensating this step and continues with the earlier steps; default: no limit"},
 	}

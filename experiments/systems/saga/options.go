@@ -28,28 +28,28 @@ func (o *options) Params() []param.Param {
 	repeats := param.Unless(o.repeats, "no call is retried indefinitely: the saga uses no `undo`, `persist`, outbox or two-phase commit")
 	return o.Around(
 		param.Param{Name: "steps", Value: param.Systems(&o.steps), Doc: "the systems to call for each order, one after another in the sequence listed; default: none"},
-		param.Param{Name: "publish", Value: param.Systems(&o.publish),
+		param.Param{Name: "publish", Label: "published messages", Value: param.Systems(&o.publish),
 			Doc: "the systems that receive a message when an order is completed, such as a " +
 				"queue or a log. The user does not wait for these messages; default: none"},
 		param.Param{Name: "outbox", Value: param.Bool(&o.Outbox), Default: "true", Idle: param.Unless(func() bool { return len(o.publish) > 0 }, "nothing is published"),
 			Doc: "whether the messages of `publish` use a transactional outbox. `true`: they are stored atomically with the " +
 				"completed order, and a relay retries each until it gets a response, preserving their sequence per key; `false`: they " +
 				"are sent from memory after the order is stored, and dropped once their retries are exhausted. With `durable: false`, a crash loses the outbox too"},
-		param.Param{Name: "relay", Value: param.Duration(&o.Poll, 0, param.Day), Default: "100ms", Idle: param.Unless(o.relays, "there is no outbox"),
+		param.Param{Name: "relay", Label: "outbox poll interval", Value: param.Duration(&o.Poll, 0, param.Day), Default: "100ms", Idle: param.Unless(o.relays, "there is no outbox"),
 			Doc: "how often the relay polls the outbox for messages to publish; 0s: it tails the log, and sends them immediately"},
 		param.Param{Name: "protocol", Value: param.Choice(&o.TwoPhase, "saga two-phase", false, true), Default: "saga", Idle: param.Unless(func() bool { return len(o.steps) > 0 }, "there is no step"),
 			Doc: "how the steps of an order are made atomic. `saga`: each step takes effect immediately, and is compensated if a later " +
 				"step fails; `two-phase`: each step is prepared at a ledger, which locks its key until the order commits or aborts"},
-		param.Param{Name: "durable", Value: param.Choice(&o.Volatile, "true false", false, true), Default: "true",
+		param.Param{Name: "durable", Label: "durable orders", Value: param.Choice(&o.Volatile, "true false", false, true), Default: "true",
 			Doc: "whether orders survive a crash of the orchestrator. `true`: the result of each step is logged, and orders " +
 				"resume after a crash (with `protocol: two-phase`, undecided orders abort); `false`: orders are kept only in memory, as in a service that makes plain calls"},
-		param.Param{Name: "wait", Value: param.Choice(&o.Accepts, "true false", false, true), Default: "true", Idle: param.Unless(func() bool { return len(o.steps) > 0 }, "there is no step"),
+		param.Param{Name: "wait", Label: "waiting for the outcome", Value: param.Choice(&o.Accepts, "true false", false, true), Default: "true", Idle: param.Unless(func() bool { return len(o.steps) > 0 }, "there is no step"),
 			Doc: "whether the user waits for the outcome. `true`: the saga responds when all steps have succeeded, or as soon as one fails or " +
 				"is declined, before any compensation; `false`: it responds as soon as the order has begun"},
-		param.Param{Name: "backoff", Value: param.Duration(&o.Backoff.Base, time.Millisecond, param.Day), Default: "1s", Idle: repeats,
+		param.Param{Name: "backoff", Label: "initial backoff", Value: param.Duration(&o.Backoff.Base, time.Millisecond, param.Day), Default: "1s", Idle: repeats,
 			Doc: "initial backoff before retrying a compensation, a step with `persist`, a commit or an " +
 				"outbox message. It doubles with each retry, and random jitter shortens it by up to half"},
-		param.Param{Name: "backoff-max", Value: param.Duration(&o.Backoff.Max, time.Millisecond, param.Day), Default: "30s", Idle: repeats, Doc: "upper limit for the exponential `backoff` between retries"},
+		param.Param{Name: "backoff-max", Label: "backoff limit", Value: param.Duration(&o.Backoff.Max, time.Millisecond, param.Day), Default: "30s", Idle: repeats, Doc: "upper limit for the exponential `backoff` between retries"},
 	)
 }
 

@@ -40,27 +40,27 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "to", Value: param.System(&c.to), Doc: "the system to call, if it differs from the name of the call. Use it to make two different calls to the same system; default: the name of the call"},
-		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation (such as `write`) or endpoint to call. The call uses the data key of the incoming request, unless `key` is set; default: the same as the incoming request"},
-		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "the data key that a call with `do` uses; same: the key of the incoming request; user: a separate key for each user"},
-		{Name: "times", Value: param.Int(&c.times, 1, timesMax), Doc: "how many times the call is made per request, always with the same data key; default: 1"},
-		{Name: "parallel", Value: param.Bool(&c.atOnce), Doc: "true: the repeated calls set by `times` are made concurrently; false: they are made one after another; default: false",
+		{Name: "to", Label: "called system", Value: param.System(&c.to), Doc: "the system to call, if it differs from the name of the call. Use it to make two different calls to the same system; default: the name of the call"},
+		{Name: "do", Label: "operation", Value: param.Text(&c.verb), Doc: "the operation (such as `write`) or endpoint to call. The call uses the data key of the incoming request, unless `key` is set; default: the same as the incoming request"},
+		{Name: "key", Label: "data key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "the data key that a call with `do` uses; same: the key of the incoming request; user: a separate key for each user"},
+		{Name: "times", Label: "calls per request", Value: param.Int(&c.times, 1, timesMax), Doc: "how many times the call is made per request, always with the same data key; default: 1"},
+		{Name: "parallel", Label: "parallel repetition", Value: param.Bool(&c.atOnce), Doc: "true: the repeated calls set by `times` are made concurrently; false: they are made one after another; default: false",
 			Idle: param.Unless(func() bool { return c.times > 1 && !c.detached && !c.together }, "the call is made only once, has wait: false, or all calls are already parallel")},
-		{Name: "with", Value: param.Text(&c.with), Idle: param.Unless(func() bool { return !c.together }, "all calls are already parallel"),
+		{Name: "with", Label: "concurrent call", Value: param.Text(&c.with), Idle: param.Unless(func() bool { return !c.together }, "all calls are already parallel"),
 			Doc: "the name of the call listed just above, to run concurrently with this one. The next call waits for both; default: this call starts when all calls above it have finished"},
-		{Name: "chance", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
-		{Name: "share", Value: param.Maybe(&c.share, param.Share),
+		{Name: "chance", Label: "call probability", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
+		{Name: "share", Label: "traffic share", Value: param.Maybe(&c.share, param.Share),
 			Doc: "share of the requests that are routed to this call, as in a gateway's weighted routing. " +
 				"Each request makes at most one of the calls that have `share`, plus all calls that do not; default: no routing"},
-		{Name: "when", Value: param.Names(&c.when),
+		{Name: "when", Label: "branches of the call", Value: param.Names(&c.when),
 			Doc: "branch names from the service's `branches`. The call is made only for requests that take one of these branches, and `chance` then applies to those requests; default: all requests"},
-		{Name: "pass-answer", Value: param.Choice(&c.keepsAnswer, "true false", false, true),
+		{Name: "pass-answer", Label: "passing of the answer", Value: param.Choice(&c.keepsAnswer, "true false", false, true),
 			Idle: param.Unless(func() bool { return c.verb == "" && c.plain() }, "the call sets `do`, is not made exactly once per request, or has wait: false"),
 			Doc:  "false: the service waits for the call, but does not return its result to the service's own caller. Use it to forward reads and writes to a second store; default: true"},
-		{Name: "wait", Value: param.Choice(&c.detached, "true false", false, true),
+		{Name: "wait", Label: "synchronous call", Value: param.Choice(&c.detached, "true false", false, true),
 			Doc: "false: the call is asynchronous (fire and forget). The request's deadline does not cancel it, and its failure does not change the response. " +
 				"If it fails, however, the request does not count as completed (`fulfilled`), unless the call is `optional`; default: true"},
-		{Name: "optional", Value: param.Bool(&c.optional),
+		{Name: "optional", Label: "optional call", Value: param.Bool(&c.optional),
 			Doc: "true: the request succeeds even if this call fails. " +
 				"The response is then incomplete, which lowers `harvest`, but the request counts as completed (`fulfilled`) whatever happens to this call. " +
 				"A service with `degrade` skips optional calls under overload; default: false"},

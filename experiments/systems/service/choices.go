@@ -14,7 +14,7 @@ import (
 type choices = []param.Named[[]param.Named[float64]]
 
 func (o *options) choicesParam() param.Param {
-	return param.Param{Name: "branches", Value: param.GroupsOfShares(&o.branches), Idle: param.Unless(o.hasBranchingCall, "no call sets `when`"),
+	return param.Param{Name: "branches", Label: "branch share", Value: param.GroupsOfShares(&o.branches), Idle: param.Unless(o.hasBranchingCall, "no call sets `when`"),
 		Doc: "random choices that decide which calls a request makes. For example, `{user: {member: 60%, guest: 40%}}` is one choice with two branches. " +
 			"Each request takes one branch of every choice, independently of the other choices. Use `when` on a call to restrict it to some branches; default: none"}
 }

@@ -27,16 +27,16 @@ func (d *deploy) schedulingParams() []param.Param {
 	}
 	ruleActs := func() bool { return d.onPool || d.sharesOwnMachines() || d.rule() != scheduler.Preferred }
 	return []param.Param{
-		{Name: "pods-per-machine", Value: param.Int(&d.podsPerMachine, 1, podsMax),
+		{Name: "pods-per-machine", Label: "pods per machine", Value: param.Int(&d.podsPerMachine, 1, podsMax),
 			Idle: param.Unless(func() bool { return d.spares != nil }, "spares is not set, so each pod finds an empty machine"),
 			Doc: "maximum number of pods on each of the service's own machines and spares. Kubernetes allows 110. " +
 				"To share nodes with other services, run the service on a `node-pool` instead; default: 1"},
-		{Name: "anti-affinity", Value: param.Maybe(&d.antiAffinity, rule),
+		{Name: "anti-affinity", Label: "pod anti-affinity", Value: param.Maybe(&d.antiAffinity, rule),
 			Idle: param.Unless(ruleActs, "each pod has a machine of its own, without a node-pool or pods-per-machine"),
 			Doc: "how pods are kept apart; preferred: they are spread across nodes and zones where there is room, as Kubernetes does by default, but can end up on one node; " +
 				"node, zone: two pods never share a node, or a zone, as with required podAntiAffinity. A pod that cannot be placed stays pending; " +
 				"default: `preferred` on a node pool or with `pods-per-machine`, otherwise `node`"},
-		{Name: "requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service does not run on a node-pool"),
+		{Name: "requests", Label: "resource requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service does not run on a node-pool"),
 			Doc: "resource requests: the CPU and memory that each pod reserves on its node in a `node-pool`. They affect only scheduling"},
 	}
 }
@@ -51,10 +51,10 @@ type requests struct {
 func (r *requests) Params() []param.Param {
 	cores := func(into *float64) param.Value { return param.Number(into, 0, slotsMax) }
 	return []param.Param{
-		{Name: "cpu", Value: param.Maybe(&r.cores, cores),
+		{Name: "cpu", Label: "CPU request", Value: param.Maybe(&r.cores, cores),
 			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.cores > 0 }, "the node-pool sets no cores, so its nodes have no limit"),
 			Doc:  "CPU request in cores, so Kubernetes' 500m is 0.5; 0: no request; default: the service's `cores`, if set, multiplied by `autoscale.request`"},
-		{Name: "memory", Value: param.Size(&r.bytes),
+		{Name: "memory", Label: "memory request", Value: param.Size(&r.bytes),
 			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.memory != nil }, "the node-pool sets no memory, so its nodes have no limit"),
 			Doc:  "memory request in bytes; default: none"},
 	}

@@ -31,14 +31,14 @@ type endpoint struct {
 
 func (e *endpoint) Params() []param.Param {
 	return []param.Param{
-		{Name: "do", Value: param.Text(&e.verb),
+		{Name: "do", Label: "endpoint operation", Value: param.Text(&e.verb),
 			Doc: "the operation that a request to this endpoint performs, such as `read` or `write`. Calls without their own `do` forward this operation. " +
 				"Only reads are resent when they may already have reached a machine; default: `write` if any of the endpoint's calls changes data, otherwise `read`"},
-		{Name: "service", Value: param.Times(&e.service), Doc: "processing time of a request to this endpoint; default: the service's value"},
-		{Name: "service-after", Value: param.Times(&e.after), Doc: "processing time after this endpoint's calls have succeeded; default: the service's value"},
-		{Name: "errors", Value: param.Maybe(&e.errors, param.Share), Doc: "share of the requests to this endpoint that fail; default: the service's value"},
+		{Name: "service", Label: "service time", Value: param.Times(&e.service), Doc: "processing time of a request to this endpoint; default: the service's value"},
+		{Name: "service-after", Label: "post-processing time", Value: param.Times(&e.after), Doc: "processing time after this endpoint's calls have succeeded; default: the service's value"},
+		{Name: "errors", Label: "error rate", Value: param.Maybe(&e.errors, param.Share), Doc: "share of the requests to this endpoint that fail; default: the service's value"},
 		{Name: "calls", Value: param.Systems(&e.calls), Doc: "the calls that this endpoint makes. Each has its own circuit breaker and bulkhead. Set `{}` for no calls; default: the service's calls"},
-		{Name: "parallel", Value: param.Maybe(&e.parallel, param.Bool), Doc: "true: make all calls of this endpoint concurrently; default: as set for the service"},
+		{Name: "parallel", Label: "parallel calls", Value: param.Maybe(&e.parallel, param.Bool), Doc: "true: make all calls of this endpoint concurrently; default: as set for the service"},
 		{Name: "priority", Value: param.Choice(&e.priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(func() bool { return prioritised(e.scenario) }, "no service has shed-at"),
 			Doc: "the priority of requests to this endpoint and of their downstream calls, for load shedding with `shed-at`. " +
 				"A priority set by the workload or an upstream endpoint takes precedence; default: the endpoint sets no priority"},

@@ -28,8 +28,8 @@ type failing struct {
 
 func (e *failing) Params() []param.Param {
 	return []param.Param{
-		{Name: "share", Value: param.Share(&e.share), Default: "100%", Doc: "share of the requests that fail, in addition to those that fail without the fault"},
-		{Name: "fast", Value: param.Bool(&e.fast), Default: "false", Doc: "true: requests fail immediately, without their service time, so a `least-connections` balancer sends the faulty machine more traffic; false: they fail after their service time"},
+		{Name: "share", Label: "injected error rate", Value: param.Share(&e.share), Default: "100%", Doc: "share of the requests that fail, in addition to those that fail without the fault"},
+		{Name: "fast", Label: "immediate errors", Value: param.Bool(&e.fast), Default: "false", Doc: "true: requests fail immediately, without their service time, so a `least-connections` balancer sends the faulty machine more traffic; false: they fail after their service time"},
 	}
 }
 

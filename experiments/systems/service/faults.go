@@ -74,11 +74,11 @@ func (r *release) Released() deployment.Version { return r.Version }
 
 func (r *release) Params() []param.Param {
 	return []param.Param{
-		{Name: "errors", Value: param.Share(&r.Errors), Default: "0%", Doc: "share of the requests that fail in the new version, in addition to the service's own `errors`"},
-		{Name: "slowdown", Value: param.Number(&r.Slowdown, 1e-3, 1e6), Default: "1", Doc: "factor by which the new version's processing time is multiplied"},
-		{Name: "start", Value: param.Times(&r.Start), Doc: "startup time of the new version's processes; default: the service's `deploy.start`"},
-		{Name: "fills", Value: param.Times(&r.Fills), Doc: "a memory leak: the time from the start of a process until it runs out of memory and is killed; default: no leak"},
-		{Name: "broken", Value: param.Choice(&r.Defect, "no image crashes hangs", deployment.NoDefect, deployment.NoImage, deployment.Crashes, deployment.Hangs), Default: "no",
+		{Name: "errors", Label: "release error rate", Value: param.Share(&r.Errors), Default: "0%", Doc: "share of the requests that fail in the new version, in addition to the service's own `errors`"},
+		{Name: "slowdown", Label: "slowdown factor", Value: param.Number(&r.Slowdown, 1e-3, 1e6), Default: "1", Doc: "factor by which the new version's processing time is multiplied"},
+		{Name: "start", Label: "release startup time", Value: param.Times(&r.Start), Doc: "startup time of the new version's processes; default: the service's `deploy.start`"},
+		{Name: "fills", Label: "time to fill memory", Value: param.Times(&r.Fills), Doc: "a memory leak: the time from the start of a process until it runs out of memory and is killed; default: no leak"},
+		{Name: "broken", Label: "release defect", Value: param.Choice(&r.Defect, "no image crashes hangs", deployment.NoDefect, deployment.NoImage, deployment.Crashes, deployment.Hangs), Default: "no",
 			Doc: "a defect that keeps the new version from ever accepting requests; image: no process starts, as when the image cannot be pulled; " +
 				"crashes: the process exits at the end of its startup time; hangs: the process keeps running, but never listens"},
 	}
@@ -105,7 +105,7 @@ const usualTakes = 2 * time.Minute
 type maintenance struct{ takes time.Duration }
 
 func (m *maintenance) Params() []param.Param {
-	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: sim.FormatDuration(usualTakes), Doc: "how long a machine stays out of service after it has been drained. It returns earlier if the fault ends"}}
+	return []param.Param{{Name: "takes", Label: "time out of service", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: sim.FormatDuration(usualTakes), Doc: "how long a machine stays out of service after it has been drained. It returns earlier if the fault ends"}}
 }
 
 // Takes returns for how long a machine stays empty.

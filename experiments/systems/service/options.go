@@ -58,22 +58,22 @@ func (o *options) working() []param.Param {
 		{Name: "cores", Value: param.Number(&o.cores, 0.01, slotsMax), Doc: "CPU cores per machine: how many requests it can process at once. A request that waits for a downstream call uses no core. " +
 			"A fraction is a container's CPU limit: 0.25 runs for 25ms of every 100ms; default: the value of `threads`; " +
 			"if that is not set, 1 with a service time, and unlimited without one"},
-		{Name: "queue", Value: param.Maybe(&o.queue, func(into *int64) param.Value { return param.Int(into, 0, slotsMax) }),
+		{Name: "queue", Label: "queue length", Value: param.Maybe(&o.queue, func(into *int64) param.Value { return param.Int(into, 0, slotsMax) }),
 			Doc: "maximum number of queued requests per machine, beyond which requests are rejected; default: no limit"},
-		{Name: "order", Value: param.Choice(&o.LastFirst, "fifo lifo", false, true), Default: "fifo",
+		{Name: "order", Label: "queue order", Value: param.Choice(&o.LastFirst, "fifo lifo", false, true), Default: "fifo",
 			Doc: "the order in which queued requests are served; fifo: oldest first; lifo: newest first. " +
 				"Under sustained overload with an unbounded queue, `lifo` still serves some requests within their deadline, while `fifo` serves none"},
-		{Name: "service", Value: param.Times(&o.Service), Doc: "service time: how long a machine takes to process a request; default: no time"},
-		{Name: "service-after", Value: param.Times(&o.After), Doc: "processing time after a request's downstream calls have succeeded, for example to render a page. Unless `threads` is set, the request queues for a core again; default: no time"},
-		{Name: "errors", Value: param.Share(&o.Errors), Default: "0%", Doc: "share of requests that fail after the service time"},
-		{Name: "cancel", Value: param.Bool(&o.Cancel), Default: "false", Doc: "true: when a request reaches the head of the queue, drop it if its caller has stopped waiting"},
-		{Name: "shed", Value: param.Duration(&o.ShedAfter, 1, param.Day), Doc: "load shedding: drop requests that have been queued for this long; default: never"},
+		{Name: "service", Label: "service time", Value: param.Times(&o.Service), Doc: "service time: how long a machine takes to process a request; default: no time"},
+		{Name: "service-after", Label: "post-processing time", Value: param.Times(&o.After), Doc: "processing time after a request's downstream calls have succeeded, for example to render a page. Unless `threads` is set, the request queues for a core again; default: no time"},
+		{Name: "errors", Label: "error rate", Value: param.Share(&o.Errors), Default: "0%", Doc: "share of requests that fail after the service time"},
+		{Name: "cancel", Label: "dropping of stale requests", Value: param.Bool(&o.Cancel), Default: "false", Doc: "true: when a request reaches the head of the queue, drop it if its caller has stopped waiting"},
+		{Name: "shed", Label: "queue time limit", Value: param.Duration(&o.ShedAfter, 1, param.Day), Doc: "load shedding: drop requests that have been queued for this long; default: never"},
 		{Name: "calls", Value: param.Systems(&o.calls),
 			Doc: "the downstream systems that each request calls. Calls are made after the service time, in the order listed. " +
 				"Each call can have these policies, from outermost to innermost: fallback, bulkhead, deadline, retry, breaker, timeout"},
 		o.choicesParam(),
-		{Name: "parallel", Value: param.Bool(&o.Parallel), Default: "false", Doc: "true: make all downstream calls concurrently, and wait for all of them; false: make them one after another"},
-		{Name: "pass-deadline", Value: param.Choice(&o.KeepsDeadline, "true false", false, true),
+		{Name: "parallel", Label: "parallel calls", Value: param.Bool(&o.Parallel), Default: "false", Doc: "true: make all downstream calls concurrently, and wait for all of them; false: make them one after another"},
+		{Name: "pass-deadline", Label: "deadline propagation", Value: param.Choice(&o.KeepsDeadline, "true false", false, true),
 			Doc: "deadline propagation; true: downstream calls are cancelled at the deadline of the incoming request, as in gRPC; " +
 				"false: only their own timeouts end them, as in most HTTP servers, so a call without a timeout can hold its thread forever; default: true"},
 		{Name: "endpoints", Value: param.Each(&o.endpoints, "endpoint"),

@@ -25,16 +25,16 @@ type connecting struct {
 
 func (o *options) connectingParams() []param.Param {
 	return []param.Param{
-		{Name: "pools", Value: param.EachShort(&o.pools, "system", "size"),
+		{Name: "pools", Label: "connection pools", Value: param.EachShort(&o.pools, "system", "size"),
 			Doc: "the connection pools that each machine keeps to downstream systems, as in `{db: 10}`. All endpoints and calls to a system share its pool; " +
 				"default: the `pool` set on one of those calls, or none"},
 		o.ConnectionsParam(),
-		{Name: "balance-per", Value: param.Choice(&o.perRequest, "connection request", false, true),
+		{Name: "balance-per", Label: "unit of balancing", Value: param.Choice(&o.perRequest, "connection request", false, true),
 			Idle: param.Unless(o.mayBind, "no caller has a pool, there is one machine, or a proxy in the caller balances each request anyway"),
 			Doc: "what is load-balanced for callers with a connection pool; " +
 				"connection: each connection stays with the machine chosen when it was opened, as with a Kubernetes Service; " +
 				"request: each request is balanced separately, as by an HTTP proxy; default: connection"},
-		{Name: "hang-up", Value: param.Choice(&o.HangUp, "ignore leave abort", service.Ignore, service.Leave, service.Abort),
+		{Name: "hang-up", Label: "action on hang-up", Value: param.Choice(&o.HangUp, "ignore leave abort", service.Ignore, service.Leave, service.Abort),
 			Doc: "what happens to a request when its caller stops waiting; ignore: nothing; " +
 				"leave: it leaves the queue immediately and starts no more calls, as with a cancelled Go context; abort: like `leave`, and any processing in progress stops too; " +
 				"default: ignore"},

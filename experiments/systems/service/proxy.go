@@ -61,20 +61,20 @@ func (f *forward) Params() []param.Param {
 			Idle: param.Unless(func() bool { return f.retried() != 0 }, "retry-on is empty"),
 			Doc: "maximum number of retries after the first attempt. With `redispatch`, each retry is load-balanced again, otherwise it goes to the same machine; " +
 				"default: one per other machine with `redispatch`, and none without"},
-		{Name: "concurrent-retries", Value: param.OrOff(param.Int(&f.Concurrent, 1, 1<<32)), Idle: retrying(func() bool { return true }, ""),
+		{Name: "concurrent-retries", Label: "concurrent retry limit", Value: param.OrOff(param.Int(&f.Concurrent, 1, 1<<32)), Idle: retrying(func() bool { return true }, ""),
 			Doc: "maximum number of requests that one balancer retries at the same time, like max_retries in Envoy's circuit breaker. Requests over this limit fail without a retry; default: no limit"},
-		{Name: "retry-on", Value: failureList(&f.on, failureWords[:4]), Idle: param.Unless(func() bool { return f.rules().Retries > 0 }, "there are no retries"),
+		{Name: "retry-on", Label: "balancer retry conditions", Value: failureList(&f.on, failureWords[:4]), Idle: param.Unless(func() bool { return f.rules().Retries > 0 }, "there are no retries"),
 			Doc: "the types of failure that are retried; connect: the connection was refused or timed out; reset: the connection broke; " +
 				"timeout: no response came within `timeout`; error: an error response, like an HTTP 5xx; default: all except `error`"},
-		{Name: "retry-writes", Value: param.Bool(&f.Writes), Idle: retrying(func() bool { return f.retried() != balancer.Unconnected }, "only connection failures are retried"),
+		{Name: "retry-writes", Label: "balancer retry of writes", Value: param.Bool(&f.Writes), Idle: retrying(func() bool { return f.retried() != balancer.Unconnected }, "only connection failures are retried"),
 			Doc: "true: a write that has reached a machine is retried like a read, so it may take effect twice; default: false"},
-		{Name: "avoid", Value: param.Choice(&f.Avoid, "tried last none", balancer.AvoidTried, balancer.AvoidLast, balancer.AvoidNone), Default: "tried",
+		{Name: "avoid", Label: "balancer retry avoidance", Value: param.Choice(&f.Avoid, "tried last none", balancer.AvoidTried, balancer.AvoidLast, balancer.AvoidNone), Default: "tried",
 			Idle: retrying(func() bool { return f.service.redispatches() }, "redispatch is false"),
 			Doc: "the machines that a redispatched retry avoids; tried: all machines that this request has already tried; " +
 				"last: the machine tried last, provided that there is another and `balance` is not `ip-hash`"},
-		{Name: "pause", Value: param.Duration(&f.Pause, 0, param.Day), Idle: retrying(f.returns, "no retry goes to a machine that has refused the connection"),
+		{Name: "pause", Label: "balancer retry delay", Value: param.Duration(&f.Pause, 0, param.Day), Idle: retrying(f.returns, "no retry goes to a machine that has refused the connection"),
 			Doc: "delay before a retry to a machine that has just refused the connection, capped at `connect-timeout`; default: 0s"},
-		{Name: "cancel", Value: param.Choice(&f.Persists, "true false", false, true),
+		{Name: "cancel", Label: "balancer cancellation", Value: param.Choice(&f.Persists, "true false", false, true),
 			Doc: "true: the balancer cancels an attempt when its caller disconnects; " +
 				"false: the attempt stays open until it gets a response or times out, so it still counts for `least-connections` and `eject`; default: true"},
 	}

@@ -31,9 +31,9 @@ type route struct {
 
 func (o *options) routingParams() []param.Param {
 	return []param.Param{
-		{Name: "route", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "the service does not have balancers at several sites"),
+		{Name: "route", Label: "routing", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "the service does not have balancers at several sites"),
 			Doc: "how callers find a healthy site, for example by DNS failover between regions, as with Route 53; default: direct"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "there is no standby site to fail over to"),
+		{Name: "prefer", Label: "active sites", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "there is no standby site to fail over to"),
 			Doc: "the active sites of an active-passive service, such as `east`, `a+b` or a group of sites. " +
 				"The other sites are standbys, and get requests only while no active site is serving; default: all sites are active"},
 	}
@@ -42,11 +42,11 @@ func (o *options) routingParams() []param.Param {
 func (r *route) Params() []param.Param {
 	withoutDNS := param.Unless(func() bool { return r.byDNS }, "the route's kind is not dns")
 	return append([]param.Param{
-		{Name: "kind", Value: param.Choice(&r.byDNS, "dns direct", true, false), Default: "dns",
+		{Name: "kind", Label: "routing", Value: param.Choice(&r.byDNS, "dns direct", true, false), Default: "dns",
 			Doc: "how callers choose a site; direct: callers know the load balancers of all sites, and switch immediately when one fails; " +
 				"dns: DNS sends each caller to the nearest healthy site or group of sites, and the caller stays there until it resolves the name again"},
 		r.TTLParam(withoutDNS),
-		{Name: "by", Value: param.Word(&r.by, "checks"), Default: "checks", Idle: withoutDNS,
+		{Name: "by", Label: "DNS update trigger", Value: param.Word(&r.by, "checks"), Default: "checks", Idle: withoutDNS,
 			Doc: "what triggers a DNS failover, for `kind: dns`. Health checks go through a site's load balancers, and pass if any machine responds. " +
 				"A site is used again after `threshold` consecutive successful checks"},
 	}, r.CheckParams(withoutDNS)...)

@@ -47,7 +47,7 @@ func (o *options) Params() []param.Param {
 	spans := param.Unless(func() bool { return len(o.shardGroups) > 1 }, "there is one shard")
 	return []param.Param{
 		{Name: "shards", Value: param.Places(&o.shards), Doc: "how many shards there are, by site; default: one for each machine of each site"},
-		{Name: "replicas", Value: param.Int(&o.replicas, 1, replicasMax), Default: "1",
+		{Name: "replicas", Label: "replicas per shard", Value: param.Int(&o.replicas, 1, replicasMax), Default: "1",
 			Doc: "number of replicas per shard. Several replicas form a Raft group. The first replica is at the shard's " +
 				"site and is the initial leader; the others are at the following sites, in other zones if there are any"},
 		{Name: "coordinators", Value: param.Places(&o.coordinators),
@@ -55,21 +55,21 @@ func (o *options) Params() []param.Param {
 				"shards, and each decides its own transactions; default: one per site, up to five"},
 		{Name: "coordinator-replicas", Value: param.Int(&o.coordinatorReplicas, 1, replicasMax), Default: "1",
 			Doc: "number of replicas per coordinator. Several replicas form a Raft group, in which a new leader resolves the transactions that the previous leader left in doubt"},
-		{Name: "by", Value: param.Choice(&o.Ranges, "hash range", false, true), Default: "hash", Idle: spans,
+		{Name: "by", Label: "sharding scheme", Value: param.Choice(&o.Ranges, "hash range", false, true), Default: "hash", Idle: spans,
 			Doc: "how keys are assigned to shards. `hash`: by a hash of the key; `range`: in ranges of equal " +
 				"size, so that the most popular keys of a Zipf distribution are all on the first shard"},
 		{Name: "keys", Value: param.Int(&o.Keys, 1, keysMax),
 			Idle: param.Unless(func() bool { return o.Ranges || o.banks() }, "only ranges, transfers and audits need the number of keys"),
 			Doc: "number of keys, numbered from 0. With `by: range` they are divided among the shards, and any higher keys " +
 				"go to the last shard. An `audit` transaction reads all of them; default: as many as the workloads use"},
-		{Name: "isolation", Value: param.Choice(&o.Isolation, "read-committed snapshot serializable", protocol.ReadCommitted, protocol.Snapshot, protocol.Serializable), Default: "serializable", Idle: transacts,
+		{Name: "isolation", Label: "isolation level", Value: param.Choice(&o.Isolation, "read-committed snapshot serializable", protocol.ReadCommitted, protocol.Snapshot, protocol.Serializable), Default: "serializable", Idle: transacts,
 			Doc: "the isolation level of transactions; standalone reads and writes ignore it. `read-committed`: each statement sees the latest committed data; `snapshot`: all statements see the " +
 				"data as of the start of the transaction, which aborts if it writes a key that another transaction has written since; " +
 				"`serializable`: a transaction that writes also aborts if data that it read has changed. At every level, a write locks its key until the transaction ends"},
-		{Name: "balance", Value: param.Int(&o.Balance, 0, 1e12), Default: "100", Idle: transacts,
+		{Name: "balance", Label: "initial balance", Value: param.Int(&o.Balance, 0, 1e12), Default: "100", Idle: transacts,
 			Doc: "the initial value (account balance) of every key. A `transfer` transaction moves 10 between two accounts, and rolls back if it would overdraw one"},
-		{Name: "initial", Value: param.Ints(&o.initial, -1e12, 1e12), Idle: transacts, Doc: "initial values for individual keys, such as `{x: 10, y: 20}`"},
-		{Name: "recovery", Value: param.Duration(&o.Recovery, time.Millisecond, param.Day), Default: "1s",
+		{Name: "initial", Label: "initial value", Value: param.Ints(&o.initial, -1e12, 1e12), Idle: transacts, Doc: "initial values for individual keys, such as `{x: 10, y: 20}`"},
+		{Name: "recovery", Label: "recovery interval", Value: param.Duration(&o.Recovery, time.Millisecond, param.Day), Default: "1s",
 			Doc: "how often a coordinator polls the shards for in-doubt transactions (prepared, with unknown outcome) and " +
 				"resolves them. After a restart or an election, the first poll comes at a random time within this period"},
 		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "10s",
@@ -79,12 +79,12 @@ func (o *options) Params() []param.Param {
 			Doc: "how long a statement waits for a lock before its transaction aborts; 0s: abort without waiting; default: as long as `timeout` and the deadline allow"},
 		{Name: "deadlock-timeout", Value: param.Duration(&o.DeadlockTimeout, time.Millisecond, param.Day), Default: "100ms", Idle: transacts,
 			Doc: "how often a statement that is waiting for a lock checks for a deadlock across all shards. The youngest transaction in a deadlock is aborted"},
-		{Name: "service", Value: param.Times(&o.service),
+		{Name: "service", Label: "service time", Value: param.Times(&o.service),
 			Doc: "CPU time per statement at a shard, which has one core. Reads that are sent together count as one statement; default: no time"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us",
+		{Name: "disk", Label: "disk sync time", Value: param.Times(&o.disk), Default: "100us",
 			Doc: "how long a shard takes to sync a log record to disk. Records that are waiting at the same time share one sync (group commit)"},
-		{Name: "coordinator-disk", Value: param.Times(&o.decisions), Doc: "how long a coordinator takes to sync a log record to disk; default: the same as `disk`"},
-		{Name: "election", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "150ms",
+		{Name: "coordinator-disk", Label: "coordinator sync time", Value: param.Times(&o.decisions), Doc: "how long a coordinator takes to sync a log record to disk; default: the same as `disk`"},
+		{Name: "election", Label: "election timeout", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "150ms",
 			Idle: param.Unless(func() bool { return max(o.replicas, o.coordinatorReplicas) > 1 }, "there is no Raft group: set replicas or coordinator-replicas"),
 			Doc:  "the minimum election timeout of the Raft groups. The maximum is twice this value, and the heartbeat interval is a third of it"},
 		o.ConnectionsParam(),

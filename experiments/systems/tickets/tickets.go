@@ -81,9 +81,9 @@ type options struct {
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
-		{Name: "keeper", Value: param.Place(&o.Replicas), Default: "1", Doc: "the lock server, which is always 1 machine"},
+		{Name: "keeper", Label: "lock server", Value: param.Place(&o.Replicas), Default: "1", Doc: "the lock server, which is always 1 machine"},
 		{Name: "clerks", Value: param.Places(&o.Coordinators), Default: "2", Doc: "machines that serve clients, by site"},
-		{Name: "lease", Value: param.Duration(&o.Lease, time.Millisecond, param.Day), Default: "200ms", Doc: "how long a clerk may hold the lock"},
+		{Name: "lease", Label: "lease length", Value: param.Duration(&o.Lease, time.Millisecond, param.Day), Default: "200ms", Doc: "how long a clerk may hold the lock"},
 		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "whether the keeper rejects a clerk whose lock has since " +
 			"been granted to another clerk; `true` fixes the bug"},
 	}

@@ -43,9 +43,9 @@ func (l *Logged) Around(own ...param.Param) []param.Param {
 	all := append([]param.Param{{Name: "machines", Value: param.Places(&l.Replicas), Default: "1",
 		Doc: "number of machines. Two or more form a Raft group, whose leader serves all requests; the first machine starts as the leader"}}, own...)
 	return append(all,
-		param.Param{Name: "disk", Value: param.Times(&l.Disk), Default: "100us", Doc: "how long one disk sync (fsync) of the log takes. " +
+		param.Param{Name: "disk", Label: "disk sync time", Value: param.Times(&l.Disk), Default: "100us", Doc: "how long one disk sync (fsync) of the log takes. " +
 			"Records that are waiting at the same time share one sync (group commit)"},
-		param.Param{Name: "election", Value: param.Duration(&l.Election, 3*time.Millisecond, param.Day), Default: "150ms",
+		param.Param{Name: "election", Label: "election timeout", Value: param.Duration(&l.Election, 3*time.Millisecond, param.Day), Default: "150ms",
 			Idle: param.Unless(func() bool { return l.Machines() > 1 }, "there is one machine"),
 			Doc:  "the minimum election timeout of the Raft group. The maximum is twice this value, and the heartbeat interval is a third of it"},
 		l.ConnectionsParam())

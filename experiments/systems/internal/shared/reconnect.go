@@ -12,7 +12,7 @@ type Reconnect struct{ limit *time.Duration }
 // Param returns the key.
 func (r *Reconnect) Param() param.Param {
 	return param.Param{
-		Name: "reconnect", Value: param.Maybe(&r.limit, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }),
+		Name: "reconnect", Label: "reconnect time limit", Value: param.Maybe(&r.limit, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }),
 		Doc: "how long a client keeps trying after every machine has refused its request; 0s: the request fails at once, as with most " +
 			"drivers. Default: until the request times out",
 	}

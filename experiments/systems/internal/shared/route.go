@@ -21,16 +21,16 @@ type Route struct {
 
 // TTLParam returns the key ttl. idle is its param.Param.Idle.
 func (r *Route) TTLParam(idle func() string) param.Param {
-	return param.Param{Name: "ttl", Value: param.Duration(&r.TTL, 0, param.Day), Default: "60s", Idle: idle,
+	return param.Param{Name: "ttl", Label: "DNS TTL", Value: param.Duration(&r.TTL, 0, param.Day), Default: "60s", Idle: idle,
 		Doc: "with DNS routing; how long a client caches the address. The clients' caches expire at different times"}
 }
 
 // CheckParams returns the keys of the health checks.
 func (r *Route) CheckParams(idle func() string) []param.Param {
 	return []param.Param{
-		{Name: "interval", Value: param.Duration(&r.Interval, time.Millisecond, param.Day), Default: "10s", Idle: idle, Doc: "time between two health checks of a machine"},
-		{Name: "timeout", Value: param.Duration(&r.Timeout, time.Millisecond, param.Day), Default: "1s", Idle: idle, Doc: "time after which a health check fails"},
-		{Name: "threshold", Value: param.Int(&r.Threshold, 1, 1000), Default: "3", Idle: idle, Doc: "how many consecutive health checks must fail " +
+		{Name: "interval", Label: "routing check interval", Value: param.Duration(&r.Interval, time.Millisecond, param.Day), Default: "10s", Idle: idle, Doc: "time between two health checks of a machine"},
+		{Name: "timeout", Label: "routing check timeout", Value: param.Duration(&r.Timeout, time.Millisecond, param.Day), Default: "1s", Idle: idle, Doc: "time after which a health check fails"},
+		{Name: "threshold", Label: "failed routing checks", Value: param.Int(&r.Threshold, 1, 1000), Default: "3", Idle: idle, Doc: "how many consecutive health checks must fail " +
 			"before a machine is marked as down"},
 	}
 }
