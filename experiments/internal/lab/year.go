@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
@@ -99,7 +100,7 @@ func schedules(file *experiments.File, variant *experiments.Scenario) (all []Yea
 		isOtherAxis := func(s experiments.Setting) bool {
 			return s.Path != "faults."+f.Name+".every" && s.Path != "faults."+f.Name+".for"
 		}
-		if !recurs || movesOn || slices.ContainsFunc(p.Coordinates, isOtherAxis) {
+		if !recurs || movesOn || slices.ContainsFunc(axes.Applied(p.Coordinates), isOtherAxis) {
 			return nil
 		}
 		all = append(all, YearSchedule{instantOf(sim.Time(f.Every.Mean())), instantOf(sim.Time(length))})

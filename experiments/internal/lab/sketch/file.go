@@ -9,6 +9,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/scenarios/yamledit"
 )
 
@@ -81,7 +82,15 @@ func sectionsOf(tree *document.Node) *document.Node {
 }
 
 func (f *file) overlayOf(variant string) []document.Entry {
-	return yamledit.Entries(yamledit.At(f.root, "study", "variants", variant))
+	return axes.Changes(yamledit.At(f.root, "study", "variants", variant))
+}
+
+// withAxesOf returns a variant that has some changes, and the axes of another one.
+func (f *file) withAxesOf(variant string, changes []document.Entry) *document.Node {
+	if own := yamledit.At(f.root, "study", "variants", variant, axes.Key); own != nil {
+		changes = append(changes, document.NewEntry(axes.Key, own))
+	}
+	return document.NewMap(changes...)
 }
 
 // design returns the sections of a variant, with its expectations.
@@ -127,7 +136,7 @@ func (f *file) tree() *document.Node {
 		}
 		r := new(document.Reader)
 		if given := sectionsOf(r.Apply(under, f.overlayOf(variant)...)); variant != "" && (r.Err() != nil || !sameDesign(given, sectionsOf(design))) {
-			tree = with(tree, document.NewMap(overlay(under, sectionsOf(design))...), "study", "variants", variant)
+			tree = with(tree, f.withAxesOf(variant, overlay(under, sectionsOf(design))), "study", "variants", variant)
 		}
 	}
 	if !differ {

@@ -9,7 +9,9 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim/words"
 )
 
 // dependents are the parts of a file that may name something in a design, besides the grid of its
@@ -30,7 +32,7 @@ func (f *file) fit() (adjustments []string) {
 	}
 	// Without an axis, its rules no longer exclude points that were invalid before.
 	if err := f.refusal(f.root); err != nil {
-		f.root, adjustments = withoutGrid(f.root), []string{removal("study.axes", err)}
+		f.root, adjustments = axes.Without(f.root), []string{removal("study.axes", err)}
 	}
 	for _, path := range dependents {
 		if part := yamledit.At(whole, path...); part != nil {
@@ -90,8 +92,8 @@ func (f *file) putBack(part *document.Node, path []string) (adjustments []string
 // fitGrid returns a root whose study skips the points at which a design is invalid. If that
 // would leave none, an axis is removed.
 func (f *file) fitGrid(root *document.Node, points []experiments.Point) (*document.Node, []string) {
-	axes := keys(yamledit.At(root, "study", "axes"))
-	if len(axes) == 0 {
+	paths := axisPaths(root)
+	if len(paths) == 0 {
 		return root, nil
 	}
 	invalid := f.invalid(root, points)
@@ -100,9 +102,9 @@ func (f *file) fitGrid(root *document.Node, points []experiments.Point) (*docume
 	}
 	helps := func(axis string) bool {
 		rest := pointsWithout(points, axis)
-		return len(axes) == 1 || len(f.invalid(withoutAxis(root, axis), rest)) < len(rest)
+		return len(paths) == 1 || len(f.invalid(withoutAxis(root, axis), rest)) < len(rest)
 	}
-	axis := axes[max(0, slices.IndexFunc(axes, helps))]
+	axis := paths[max(0, slices.IndexFunc(paths, helps))]
 	fitting, more := f.fitGrid(withoutAxis(root, axis), pointsWithout(points, axis))
 	return fitting, append([]string{removal("the axis "+axis, f.refusal(root))}, more...)
 }
@@ -149,7 +151,7 @@ func ruleFor(p experiments.Point) pointRule {
 	if p.Variant == "" {
 		return slices.Clone(p.Coordinates)
 	}
-	return append(pointRule{{Path: "variant", Text: p.Variant}}, p.Coordinates...)
+	return append(pointRule{{Path: "variant", Text: p.Variant}}, axes.Applied(p.Coordinates)...)
 }
 
 func (r pointRule) holds(p experiments.Point) bool {
@@ -204,17 +206,18 @@ func pointsWithout(points []experiments.Point, axis string) (rest []experiments.
 	return rest
 }
 
-func withoutGrid(root *document.Node) *document.Node {
-	for _, key := range []string{"axes", "lockstep", "skip", "only"} {
-		root = with(root, nil, "study", key)
+// axisPaths returns each axis of a study once, whichever variants have it.
+func axisPaths(root *document.Node) (paths []string) {
+	for _, axis := range axes.Written(root) {
+		paths = words.Once(paths, axis.Key.Text)
 	}
-	return root
+	return paths
 }
 
 // withoutAxis returns a root whose study does not name an axis.
 func withoutAxis(root *document.Node, axis string) *document.Node {
-	if len(keys(yamledit.At(root, "study", "axes"))) == 1 {
-		return withoutGrid(root)
+	if len(axisPaths(root)) == 1 {
+		return axes.Without(root)
 	}
 	change := func(key string, changed func(item *document.Node) *document.Node) {
 		var items []*document.Node
@@ -239,5 +242,10 @@ func withoutAxis(root *document.Node, axis string) *document.Node {
 		}
 		return rule
 	})
-	return with(root, nil, "study", "axes", axis)
+	for _, place := range axes.Places(root) {
+		if yamledit.At(root, place...).Get(axis) != nil {
+			root = with(root, nil, append(place, axis)...)
+		}
+	}
+	return root
 }

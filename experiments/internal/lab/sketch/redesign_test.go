@@ -46,6 +46,11 @@ func TestRedesignAdjustsWhatNoLongerFits(t *testing.T) {
 			more: "study: {replications: 3, axes: {" + machines + ": [1]}}", points: []string{""},
 			said: []string{"the axis " + machines + " is removed"}, kept: "replications: 3",
 		},
+		"axes of variants": {
+			more:   "study: {variants: {a: {axes: {" + machines + ": [1, 2]}}, b: {axes: {" + open + ": [3/s]}}, c: {}}}",
+			points: []string{"a, " + machines + "=2", "b, " + open + "=3/s", "c"},
+			said:   []string{"study.skip now excludes " + machines + "=1, because"},
+		},
 		"a variant of another kind": {
 			more: "study: {variants: {a: {}, b: {systems.web: {kind: postgres}}}}", points: []string{"a", "b"}, kept: "b: {systems.web: {kind: postgres}}",
 		},

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // working is the name that a design gets when a copy of it is kept beside it.
@@ -22,12 +24,13 @@ func (c *change) keep() error {
 		name = fmt.Sprint("design-", n)
 	}
 	c.variants, c.designs[name] = append(slices.Clip(c.variants), name), c.designs[c.Variant]
-	c.root = with(c.root, document.NewMap(c.overlayOf(c.Variant)...), "study", "variants", name)
+	c.root = with(c.root, c.withAxesOf(c.Variant, c.overlayOf(c.Variant)), "study", "variants", name)
 	c.note("This design is saved as %q. Continue editing %q, and the results will compare them.", name, c.Variant)
 	return nil
 }
 
-// forget removes the variant. The last one that is left becomes the scenario itself, unless something names it.
+// forget removes the variant. The last one that is left becomes the scenario itself, unless something names it
+// or it has axes of its own.
 func (c *change) forget() error {
 	if len(c.variants) < 2 {
 		return errors.New("this is the only design")
@@ -35,7 +38,9 @@ func (c *change) forget() error {
 	gone := c.Variant
 	c.variants = slices.DeleteFunc(slices.Clone(c.variants), func(name string) bool { return name == gone })
 	c.root, c.Variant = with(c.root, nil, "study", "variants", gone), c.variants[0]
-	if c.more = len(c.variants) == 1 && c.attempt == 0; c.more {
+	hasAxes := yamledit.At(c.root, "study", "variants", c.Variant, axes.Key) != nil
+	c.more = len(c.variants) == 1 && c.attempt == 0 && !hasAxes
+	if c.more {
 		c.designs[""], c.designs[base] = c.designs[c.Variant], c.designs[c.Variant]
 		c.root, c.Variant, c.variants = with(c.root, nil, "study", "variants"), "", []string{""}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 )
 
 // skipping lets drafts leave out the points of the study that they do not fit. Axes come after
@@ -30,7 +31,7 @@ func (d *actionWriter) skipping(drafts []draft, fits func(*experiments.Scenario)
 // rules returns conditions that only some points meet, with as few terms as will do.
 func (d *actionWriter) rules(meant func(experiments.Point) bool) (rules []*document.Node) {
 	terms := func(p experiments.Point) []experiments.Setting {
-		return append([]experiments.Setting{{Path: "variant", Text: p.Variant}}, p.Coordinates...)
+		return append([]experiments.Setting{{Path: "variant", Text: p.Variant}}, axes.Applied(p.Coordinates)...)
 	}
 	meets := func(p experiments.Point, rule []experiments.Setting) bool {
 		return !slices.ContainsFunc(rule, func(term experiments.Setting) bool { return !slices.Contains(terms(p), term) })

@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // Key is the key of a variant's own axes. All its other keys are paths into the scenario.
@@ -38,13 +39,17 @@ func Places(tree *document.Node) (paths [][]string) {
 // may occur several times.
 func Written(tree *document.Node) (all []document.Entry) {
 	for _, path := range Places(tree) {
-		n := tree
-		for _, key := range path {
-			n = n.Get(key)
-		}
-		all = append(all, n.Entries...)
+		all = append(all, yamledit.At(tree, path...).Entries...)
 	}
 	return all
+}
+
+// Without returns a scenario that has no axes, and no rules about them.
+func Without(tree *document.Node) *document.Node {
+	for _, path := range append(Places(tree), []string{"study", "lockstep"}, []string{"study", "skip"}, []string{"study", "only"}) {
+		tree = yamledit.With(tree, path, nil)
+	}
+	return tree
 }
 
 // Applied returns the coordinates of a point without those of the axes that its variant lacks.

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 )
@@ -57,10 +58,7 @@ func AssumeInStudy(f *experiments.File, reg *experiments.Registry) (*experiments
 // withoutAxes returns a file whose written tree has no axes, and nothing that may name one.
 func withoutAxes(f *experiments.File) *experiments.File {
 	plain := *f
-	plain.Written = yamledit.With(f.Written, []string{"figures"}, nil)
-	for _, key := range []string{"axes", "lockstep", "skip", "only"} {
-		plain.Written = yamledit.With(plain.Written, []string{"study", key}, nil)
-	}
+	plain.Written = axes.Without(yamledit.With(f.Written, []string{"figures"}, nil))
 	return &plain
 }
 

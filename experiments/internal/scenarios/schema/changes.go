@@ -11,7 +11,7 @@ import (
 
 // changes is a map whose keys are dotted paths into some parts, as in a variant. The values
 // of axes are lists, so there only the paths are checked.
-func (b *builder) changes(parts keys) (changes, axes node) {
+func (b *builder) changes(parts keys) (changes, variant, axes node) {
 	top := keys{}
 	for _, name := range course.Changeable {
 		top[name] = parts[name]
@@ -21,7 +21,9 @@ func (b *builder) changes(parts keys) (changes, axes node) {
 	for pattern := range changes.Patterns {
 		axes.Patterns[pattern] = node{}
 	}
-	return b.define("changes", changes), axes
+	axes, variant = b.define("axes", axes), changes
+	variant.Properties = keys{"axes": {AllOf: []node{axes}, Description: "the parameters to sweep in this variant only, each a key path with a list of values"}}
+	return b.define("changes", changes), b.define("variant", variant), axes
 }
 
 // paths adds the patterns of the paths that go on from a prefix into any of some maps.

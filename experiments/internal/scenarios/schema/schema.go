@@ -36,7 +36,7 @@ func (b *builder) scenario() node {
 	system, anySystem := b.system()
 	fault, anyFault := b.fault()
 	load, measure := b.define("load", b.load()), b.part("measure", keys{"report": listOf(b.measure())})
-	changes, axes := b.changes(keys{
+	changes, variant, axes := b.changes(keys{
 		"links": b.links(), "clocks": b.part("clocks", nil), "measure": measure,
 		"systems": named(anySystem), "load": named(load), "faults": named(anyFault),
 	})
@@ -50,7 +50,7 @@ func (b *builder) scenario() node {
 		"faults":  named(fault),
 		"measure": measure,
 		"study": withMeasures(b.part("study", keys{
-			"variants": named(changes), "axes": axes, "primary": b.measure(), "precision": unexplained("half-width", "relative", "at-most"),
+			"variants": named(variant), "axes": axes, "primary": b.measure(), "precision": unexplained("half-width", "relative", "at-most"),
 		})),
 		"reference": {Items: &reference, Others: encode(listOf(reference))},
 		"mutant":    named(changes),
