@@ -13,6 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -191,7 +192,7 @@ func (o Options) points(file *experiments.File) (all []design, err error) {
 	}
 	for _, p := range points {
 		d := design{variant: p.Variant}
-		for _, c := range p.Coordinates {
+		for _, c := range axes.Applied(p.Coordinates) {
 			change, err := document.ParseFlag("study.axes", c.String())
 			if err != nil {
 				return nil, err
@@ -215,6 +216,12 @@ func (o Options) candidate(file *experiments.File, d design, goals []*document.N
 	}
 	for _, change := range d.changes {
 		c.Settings = append(c.Settings, experiments.Setting{Path: change.Key.Text, Text: cmp.Or(change.Value.Text, change.Value.String())})
+	}
+	// The table has a column for each axis, also where only other variants have it.
+	for i, axis := range file.Study.Axes {
+		if o.Vary == nil && axis.Variants != nil && !slices.Contains(axis.Variants, d.variant) {
+			c.Settings = slices.Insert(c.Settings, 1+i, experiments.Setting{Path: axis.Path})
+		}
 	}
 	if c.File, c.Err = o.decoded(file, d, goals); c.Err != nil {
 		return c
@@ -285,22 +292,19 @@ func (c *Candidate) Labels() (labels []string) {
 }
 
 // String names the candidate: "replicas=3, timeout=1s".
-func (c *Candidate) String() string {
-	parts := c.Labels()
-	for i, s := range c.Settings {
-		parts[i] = strings.TrimPrefix(parts[i]+"="+s.Text, "variant=")
-	}
-	return strings.Join(parts, ", ")
-}
+func (c *Candidate) String() string { return c.named(func(variant string) string { return variant }) }
 
 // Quoted is like String, with the name of the variant in quotes, for use in a sentence.
-func (c *Candidate) Quoted() string {
-	parts := c.Labels()
-	for i, s := range c.Settings {
-		if parts[i] == "variant" {
-			parts[i] = strconv.Quote(s.Text)
-		} else {
-			parts[i] += "=" + s.Text
+func (c *Candidate) Quoted() string { return c.named(strconv.Quote) }
+
+func (c *Candidate) named(variant func(string) string) string {
+	var parts []string
+	for i, label := range c.Labels() {
+		switch text := c.Settings[i].Text; {
+		case label == "variant":
+			parts = append(parts, variant(text))
+		case text != "":
+			parts = append(parts, label+"="+text)
 		}
 	}
 	return strings.Join(parts, ", ")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -32,7 +33,7 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 			continue
 		}
 		var values []string
-		for _, setting := range c.Settings {
+		for _, setting := range axes.Applied(c.Settings) {
 			values = append(values, setting.Text)
 		}
 		e := c.Estimates[shown]

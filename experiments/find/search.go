@@ -64,7 +64,7 @@ func (e Estimate) status(g Goal) Status {
 
 // Candidate is one design.
 type Candidate struct {
-	Settings  []experiments.Setting // the path of a variant is "variant"
+	Settings  []experiments.Setting // the path of a variant is "variant"; an axis that its variant lacks has no Text
 	File      *experiments.File
 	Cost      float64 // minus infinity while it is Unpriced, because it may be the lowest
 	Price     *Price  // nil unless the cost has measures in it

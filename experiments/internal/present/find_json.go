@@ -162,7 +162,11 @@ func boundedOf(i stats.Interval) *Bounded {
 }
 
 func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
-	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: rejectionReason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
+	settings := make(report.Coordinates) // with every path, as readers of the document expect
+	for _, s := range c.Settings {
+		settings[s.Path] = s.Text
+	}
+	one := &candidate{Settings: settings, Status: c.Status, Why: rejectionReason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
 		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Mode: e.Mode, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
