@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -87,7 +88,7 @@ func Compare(a, b Side) (*Comparison, error) {
 	c := &Comparison{A: a, B: b, Paired: a.Result.Seed == b.Result.Seed, Worlds: min(a.Result.Replications, b.Result.Replications)}
 	c.match()
 	if len(c.Points) == 0 {
-		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants or configurations, name one of each, as in DIR:VARIANT\n%s has: %s\n%s has: %s",
+		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants or configurations, name one of each, as in DIR:VARIANT or 'DIR:VARIANT, PATH=VALUE'\n%s has: %s\n%s has: %s",
 			a.Name, b.Name, a.Name, strings.Join(c.OnlyA, "; "), b.Name, strings.Join(c.OnlyB, "; "))
 	}
 	for i := range c.Points {
@@ -117,13 +118,13 @@ func (c *Comparison) match() {
 			c.Points = append(c.Points, Point{Name: called, a: point, b: other})
 			delete(known, called)
 		} else {
-			c.OnlyA = append(c.OnlyA, called)
+			c.OnlyA = append(c.OnlyA, cmp.Or(called, c.A.full(point)))
 		}
 	}
 	for _, point := range c.B.points {
 		called := name(c.B, point)
 		if other, isLeft := known[called]; isLeft && other == point {
-			c.OnlyB = append(c.OnlyB, called)
+			c.OnlyB = append(c.OnlyB, cmp.Or(called, c.B.full(point)))
 		}
 	}
 }

@@ -136,7 +136,7 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 		c.OnlyB = append(c.OnlyB, y.fullName())
 	}
 	if c.Points == nil {
-		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants, or two configurations, name one of each, as in DIR:VARIANT", a.Name, b.Name)
+		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants, or two configurations, name one of each, as in DIR:VARIANT or 'DIR:VARIANT, PATH=VALUE'", a.Name, b.Name)
 	}
 	if alone := len(c.OnlyA) + len(c.OnlyB); alone > 0 {
 		c.Notes = append(c.Notes, "Only one side has "+words.Some(words.Quoted(slices.Concat(c.OnlyA, c.OnlyB)), namesInAside)+".")
