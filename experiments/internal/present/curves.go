@@ -43,9 +43,11 @@ type Curves struct {
 	Scenario string      `json:"scenario"`
 	Hash     string      `json:"scenarioHash"`
 	Seed     report.Seed `json:"seed"`
-	Axes     []CurveAxis `json:"axes"` // the independent axes; the first is the x axis of the answer
+	Axes     []CurveAxis `json:"axes"` // the independent axes that all variants vary; the first is the x axis of the answer
 	Points   []YearPoint `json:"points"`
 	Results  string      `json:"results,omitempty"` // the folder; not in its own file
+
+	VariantAxes []CurveAxis `json:"variantAxes,omitempty"` // those that only some variants vary
 
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all points
 }
@@ -67,14 +69,7 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 			c.Points[i].Reference = referenceOf(s, p.Result != nil && p.Judged() != p.Result)
 		}
 	}
-	free := c.freeAxes(file.Study.Axes)
-	for i, axis := range free {
-		c.Axes = append(c.Axes, c.arrangeAlong(file, axis, slices.Delete(slices.Clone(free), i, i+1)))
-	}
-	slices.SortStableFunc(c.Axes, func(a, b CurveAxis) int { return cmp.Compare(a.rank(), b.rank()) })
-	if free == nil {
-		c.Axes = []CurveAxis{c.variantAxis(file)}
-	}
+	c.arrange(file)
 	c.Qualify(file) // sets RankedCaveats
 	c.RankedCaveats = c.RankedCaveats.With(c.referenceCaveats()...).Ranked()
 	return c
@@ -162,7 +157,8 @@ func ReadCurves(folder Folder) (*Curves, error) {
 		strayVariantAxis := a.Path == "" && len(c.Axes) > 1
 		return !a.isConsistentWith(c.Points) || strayVariantAxis
 	}
-	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, isInvalid) {
+	misfits := func(a CurveAxis) bool { return !c.fits(a) }
+	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, isInvalid) || slices.ContainsFunc(c.VariantAxes, misfits) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
 	}
 	if c.RankedCaveats == nil {
@@ -175,14 +171,14 @@ func ReadCurves(folder Folder) (*Curves, error) {
 func (c *Curves) Only(variant string) *Curves {
 	only := *c
 	index := map[int]int{-1: -1} // from c.Points to only.Points; -1 means absent
-	only.Points, only.Axes = nil, slices.Clone(c.Axes)
+	only.Points, only.Axes, only.VariantAxes = nil, slices.Clone(c.allAxes()), nil
 	for i, p := range c.Points {
 		index[i] = -1
 		if p.Variant == variant {
 			index[i], only.Points = len(only.Points), append(only.Points, p)
 		}
 	}
-	for i, a := range c.Axes {
+	for i, a := range c.allAxes() {
 		only.Axes[i].Lines = nil
 		for _, l := range a.Lines {
 			l.Points = slices.Clone(l.Points)
@@ -194,8 +190,9 @@ func (c *Curves) Only(variant string) *Curves {
 			}
 		}
 	}
-	if c.Axes[0].Path == "" {
-		only.Axes[0] = only.variantAxis(new(experiments.File))
+	only.Axes = slices.DeleteFunc(only.Axes, func(a CurveAxis) bool { return a.Lines == nil })
+	if len(only.Axes) == 0 || only.Axes[0].Path == "" {
+		only.Axes = []CurveAxis{only.variantAxis(new(experiments.File))}
 	}
 	// Rebuild the caveats from the remaining points and the warnings about the scenario file.
 	only.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
@@ -237,7 +234,7 @@ func (p YearPoint) standing() standing {
 // downtime returns the yearly minutes that are compared with the error budget, or NaN if there is no estimate.
 func (p YearPoint) downtime() year.Estimate {
 	if p.Result == nil {
-		return year.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}
+		return noEstimate
 	}
 	return p.Judged().BadMinutes
 }

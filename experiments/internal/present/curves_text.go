@@ -28,29 +28,53 @@ const (
 
 // Tell prints what sweep --year prints.
 func (c *Curves) Tell(p *Page) {
-	all := c.curves(c.Axes[0])
+	all := c.leadingLines()
 	first := slices.SortedStableFunc(slices.Values(all), goalCrossingFirst)[:min(len(all), curvesShown)]
 	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
 	for _, v := range first[1:] {
-		p.Verbatim(p.Wrap(v.answer(c.downtimeName()), p.Style.Width))
+		sentence := v.answer(c.downtimeName())
+		if v.axis.Path == "" {
+			sentence = c.answer(v)
+		}
+		p.Verbatim(p.Wrap(sentence, p.Style.Width))
 	}
 	p.notes(c.shareAnswers(all))          // on other reported ratios, such as stale reads
 	leading, _ := c.RankedCaveats.Split() // those that could overturn the answer
 	p.notes(leading.Strings())
 	p.Line("")
-	values, notes := shownValues(first), c.notes()
-	if len(first) < len(all) || len(values) < len(c.Axes[0].Values) {
-		notes = append(notes, fmt.Sprintf("Not all %d configurations are shown here. The figures and --json have them all.", len(c.Points)))
-	}
 	if len(first) < len(all) {
 		all = first
 	}
-	if estimatedShares(resultsOnLines(all...)) != nil {
-		p.Line("%s a year:", c.downtimeName())
+	notes, shown := c.notes(), 0
+	for i, lines := range groupedBy(all, func(v curve) string { return v.axis.Path }) {
+		if i > 0 {
+			p.Line("")
+		}
+		shown += p.axisTables(lines, c.downtimeName())
 	}
-	p.curveTable(all, values)
-	p.shareTables(all, values)
+	if shown < len(c.Points) {
+		notes = append(notes, fmt.Sprintf("Not all %d configurations are shown here. The figures and --json have them all.", len(c.Points)))
+	}
 	p.notes(notes)
+}
+
+// axisTables prints the downtime and the reported shares of lines along one axis. It returns how many
+// configurations it has shown.
+func (p *Page) axisTables(lines []curve, downtimeName string) (shown int) {
+	var values []int
+	for _, k := range shownValues(slices.SortedStableFunc(slices.Values(lines), goalCrossingFirst)) {
+		for _, v := range lines {
+			if v.Points[k] >= 0 {
+				values, shown = words.Once(values, k), shown+1
+			}
+		}
+	}
+	if estimatedShares(resultsOnLines(lines...)) != nil {
+		p.Line("%s a year:", downtimeName)
+	}
+	p.curveTable(lines, values)
+	p.shareTables(lines, values)
+	return shown
 }
 
 // answer returns the opening paragraph for a line. A study without axes gets the paragraph of nines year,
@@ -64,6 +88,9 @@ func (c *Curves) answer(v curve) string {
 		if p.Variant = v.axis.Values[k]; p.Result != nil {
 			years = append(years, p.OneYear)
 		}
+	}
+	if len(years) == 1 && len(v.points) == 1 && len(c.Points) > 1 { // beside variants that have axes
+		return fmt.Sprintf("Variant %q: %s", years[0].Variant, yearAnswer(years))
 	}
 	if len(years) == 1 && len(v.points) > 1 {
 		return fmt.Sprintf("Only variant %q has an estimate. %s", years[0].Variant, yearAnswer(years))
@@ -194,7 +221,7 @@ func (c *Curves) notes() []string {
 		}
 	}
 	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. %s", words.Capital(c.downtimeName()), strings.Join(marks[:], ""), c.allowanceNote(c.Points, "minutes"))}
-	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && c.Axes[0].interpolates() {
+	if slices.ContainsFunc(c.leadingLines(), func(v curve) bool { return v.Crossings != nil && v.axis.interpolates() }) {
 		notes[0] += " Thresholds are interpolated."
 	}
 	if sources := references(c.Points); sources != "" {
@@ -262,11 +289,13 @@ func (c *Curves) shortName(p YearPoint) string {
 	if len(c.Axes) == 0 { // the points of an interrupted sweep
 		return p.fullName()
 	}
-	if c.Axes[0].Path == "" {
+	axes := c.allAxes()
+	i := slices.IndexFunc(axes, func(a CurveAxis) bool { return p.Coordinates[a.Path] != "" })
+	if i < 0 {
 		return cmp.Or(p.Variant, "The design")
 	}
-	a := c.Axes[0]
-	return cmp.Or(p.name(studyAxes(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.valueLabel(slices.Index(a.Values, p.Coordinates[a.Path]))
+	a := axes[i]
+	return cmp.Or(p.name(p.having(studyAxes(axes[i+1:]))), report.ShortPath(a.Path)) + " at " + a.valueLabel(slices.Index(a.Values, p.Coordinates[a.Path]))
 }
 
 // studyAxes converts axes to the form that YearPoint.groupKey and YearPoint.name take.

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/sim/dist"
@@ -117,7 +118,11 @@ func (p *Page) axes(f *experiments.File) {
 	}
 	p.Line("")
 	for _, axis := range f.Study.Axes {
-		p.say("Its study varies " + axis.Path + ": " + strings.Join(axis.Values, ", ") + ".")
+		where := ""
+		if axis.Variants != nil {
+			where = " in " + words.List(words.Quoted(axis.Variants), "and")
+		}
+		p.say("Its study varies " + axis.Path + where + ": " + strings.Join(axis.Values, ", ") + ".")
 	}
 	p.say("There are " + words.Count(len(f.Points), "configuration") + ": combinations of a variant with one value for each axis. This command runs them all:")
 	p.Line("")
@@ -136,10 +141,11 @@ func (p *Page) variants(f *experiments.File) {
 		if v.Name != "" {
 			p.Heading("variant " + v.Name)
 		}
-		if n := changes.Get(v.Name); n != nil && len(n.Entries) > 0 {
-			for _, entry := range n.Entries {
-				p.Line("  with    %s: %s", entry.Key.Text, entry.Value)
-			}
+		for _, entry := range axes.Changes(changes.Get(v.Name)) {
+			p.Line("  with    %s: %s", entry.Key.Text, entry.Value)
+		}
+		if own := changes.Get(v.Name).Get(axes.Key); own != nil {
+			p.Line("  axes    %s", own)
 		}
 		for _, x := range v.Expectations {
 			p.Line("  expect  %s", x.Text)

@@ -1,0 +1,141 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"nines/experiments"
+)
+
+// This file arranges a sweep --year whose variants may have different axes. An axis has lines only for
+// the variants that vary it.
+
+// arrange sets the Axes and the VariantAxes.
+func (c *Curves) arrange(file *experiments.File) {
+	for _, a := range c.arranged(file) {
+		if a.pointCount() == len(c.Points) {
+			c.Axes = append(c.Axes, a)
+		} else {
+			c.VariantAxes = append(c.VariantAxes, a)
+		}
+	}
+	if c.Axes != nil {
+		return
+	}
+	c.Axes = []CurveAxis{c.variantAxis(file)}
+	for i, p := range c.Points {
+		if own := p.having(file.Study.Axes); len(own) < len(file.Study.Axes) {
+			c.Axes[0].Values[i] = p.name(own)
+		}
+	}
+}
+
+// pointCount returns how many configurations lie on the lines of an axis.
+func (a CurveAxis) pointCount() (n int) {
+	for _, l := range a.Lines {
+		for _, i := range l.Points {
+			if i >= 0 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// allAxes returns the Axes with the VariantAxes, the best for an x axis first.
+func (c *Curves) allAxes() []CurveAxis {
+	if len(c.VariantAxes) == 0 {
+		return c.Axes
+	}
+	all := slices.DeleteFunc(slices.Concat(c.Axes, c.VariantAxes), func(a CurveAxis) bool { return a.Path == "" })
+	return slices.SortedStableFunc(slices.Values(all), byRank)
+}
+
+func byRank(a, b CurveAxis) int { return cmp.Compare(a.rank(), b.rank()) }
+
+// arranged returns the axes that vary independently in some variant, with their lines.
+func (c *Curves) arranged(file *experiments.File) (all []CurveAxis) {
+	paths := func(i int) string { return fmt.Sprint(slices.Sorted(maps.Keys(c.Points[i].Coordinates))) }
+	for _, alike := range groupedBy(indices(len(c.Points)), paths) {
+		for _, a := range c.arrangedAlike(file, alike) {
+			if i := slices.IndexFunc(all, func(known CurveAxis) bool { return known.Path == a.Path }); i >= 0 {
+				all[i].Lines = append(all[i].Lines, a.Lines...)
+			} else {
+				all = append(all, a)
+			}
+		}
+	}
+	slices.SortStableFunc(all, byRank)
+	return all
+}
+
+// arrangedAlike arranges some configurations, given by their indexes, that all have the same axes.
+func (c *Curves) arrangedAlike(file *experiments.File, alike []int) (all []CurveAxis) {
+	part, ofPart := new(Curves), *file
+	for _, i := range alike {
+		part.Points = append(part.Points, c.Points[i])
+	}
+	ofPart.Study.Axes = part.Points[0].having(file.Study.Axes)
+	ofPart.Points = slices.DeleteFunc(slices.Clone(file.Points), func(p experiments.Point) bool {
+		return !slices.ContainsFunc(part.Points, func(q YearPoint) bool { return q.Variant == p.Variant })
+	})
+	free := part.freeAxes(ofPart.Study.Axes)
+	for i, axis := range free {
+		a := part.arrangeAlong(&ofPart, axis, slices.Delete(slices.Clone(free), i, i+1))
+		for _, l := range a.Lines {
+			for k, point := range l.Points {
+				if point >= 0 {
+					l.Points[k] = alike[point]
+				}
+			}
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+// having returns those of some axes that the configuration's variant has.
+func (p YearPoint) having(axes []experiments.Axis) []experiments.Axis {
+	return slices.DeleteFunc(slices.Clone(axes), func(a experiments.Axis) bool { return p.Coordinates[a.Path] == "" })
+}
+
+// leadingLines returns lines on which each configuration lies once: those of the first axis that its
+// variant varies. The variants that vary none stand side by side on a last line, whose axis has no Path.
+func (c *Curves) leadingLines() (all []curve) {
+	shown := make(map[int]bool)
+	for _, a := range c.allAxes() {
+		for _, v := range c.curves(a) {
+			if !shown[slices.Max(v.Points)] {
+				all = append(all, v)
+			}
+			for _, i := range v.Points {
+				shown[i] = true
+			}
+		}
+	}
+	var rest CurveAxis
+	var line CurveLine
+	for i, p := range c.Points {
+		if !shown[i] {
+			rest.Values, line.Points = append(rest.Values, p.Variant), append(line.Points, i)
+		}
+	}
+	if line.Points != nil {
+		rest.Lines = []CurveLine{line}
+	}
+	return append(all, c.curves(rest)...)
+}
+
+// fits reports whether one of the stored VariantAxes is consistent with the stored configurations.
+func (c *Curves) fits(a CurveAxis) bool {
+	points := slices.Clone(c.Points)
+	for i, p := range points {
+		isOnLine := func(l CurveLine) bool { return slices.Contains(l.Points, i) }
+		if p.Coordinates[a.Path] == "" && len(a.Values) > 0 && !slices.ContainsFunc(a.Lines, isOnLine) { // its variant lacks the axis, so any value will do
+			points[i].Coordinates = map[string]string{a.Path: a.Values[0]}
+		}
+	}
+	return a.Path != "" && a.isConsistentWith(points)
+}
