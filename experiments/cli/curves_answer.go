@@ -13,6 +13,7 @@ import (
 	"nines/experiments/figures"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/tidy"
 	"nines/experiments/report"
 	"nines/plots"
 	"nines/sim/words"
@@ -38,6 +39,7 @@ func (r *running) finishYears(all estimates) error {
 	if err != nil {
 		return r.unfinished(err)
 	}
+	files[tidy.File] = c.Table(file.Study.Axes)
 	drawn, err := drawAll(c.Figures(), figures.Kept, plots.Style{})
 	if err != nil {
 		return r.unfinished(err)

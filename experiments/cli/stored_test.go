@@ -38,6 +38,7 @@ var frozenRuns = map[string]string{
 	"084d6dbe": "e5806b907b47fc9eda8113c632624fad83a3844d038ec286426fdf5352929195",
 	"v1.1.0":   "205a72c766a77bc00194543533ae6c43c5fd50e5ef68ddb310640e392b570888",
 	"1e4bf8d7": "d822ff2b81b9d225f8a33b273ed7690a0fe99a225e513ef47027f054cd4de7da",
+	"format-6": "eb963428c277944149a1678cb6f82c31f17280844091582b33258c7a583990d1",
 }
 
 // thawRuns unpacks the folders of a release, and returns where they are.

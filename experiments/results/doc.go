@@ -12,6 +12,7 @@
 //	  courses.csv     how each load was served over time, if runs have collapsed
 //	  series.csv      measures over time and distributions, for figures
 //	  summary.json    intervals and their methods, verdicts, theory, expectations
+//	  points.csv      of a sweep: the same intervals, a row for each point and measure
 //	  plots/          the figures as SVG, with their numbers as CSV
 //	  report.html     all of it on one page
 //	results/latest -> cap/20260102T150405Z-4ed0054c

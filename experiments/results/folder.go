@@ -13,6 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
+	"nines/experiments/internal/present/tidy"
 	"nines/experiments/page"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -237,6 +238,11 @@ func (f *Folder) Finish(r *run.Result) error {
 	}
 	if err := f.write("summary.json", content(report.Encode(withMethods(r)))); err != nil {
 		return err
+	}
+	if r.Study {
+		if err := f.write(tidy.File, content(tidy.OfRuns(r))); err != nil {
+			return err
+		}
 	}
 	missing, err := show(page.Source{Result: r, Tool: f.Tool, Recording: &f.Recording, Language: f.Language}, f.write)
 	if f.Missing = missing; err != nil {

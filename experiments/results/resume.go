@@ -12,6 +12,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/present/tidy"
 	"nines/experiments/run"
 )
 
@@ -118,7 +119,7 @@ func (f *Folder) barren() error {
 // sweep removes what Finish makes anew, so that nothing of that name is in its
 // way when all runs are over.
 func (f *Folder) sweep() (err error) {
-	for _, name := range []string{"summary.json", PlotsDir, PageFile, "manifest.json", ShardFile} {
+	for _, name := range []string{"summary.json", tidy.File, PlotsDir, PageFile, "manifest.json", ShardFile} {
 		err = errors.Join(err, f.folder.RemoveAll(name))
 	}
 	return err
