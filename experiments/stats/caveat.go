@@ -65,12 +65,15 @@ func looksSkewed(skew float64, n int64) bool { return isSkewed(2*skew, n) }
 // parts are skewed. Then it is the skewness-adjusted one, which gets most of the
 // loss back; what is left of it the method admits.
 func (e estimate) studentized(confidence float64, name string) Interval {
-	if e.n < adjustable || !isSkewed(e.skew, e.n) {
+	if !e.needsAdjusting() {
 		return e.symmetric(confidence, name)
 	}
 	i := student(e.value, e.variance, e.n, confidence, name).warned("adjusted for skewness")
 	return adjusted(i, math.Sqrt(e.variance), e.skew, studentT(confidence, e.n-1))
 }
+
+// needsAdjusting tells whether there are enough parts to show that they are skewed, and they are.
+func (e estimate) needsAdjusting() bool { return e.n >= adjustable && isSkewed(e.skew, e.n) }
 
 // Positive returns the interval of a mean that cannot be 0 or less, such as that of
 // times. Fewer than ten samples do not show how skewed they are, and times mostly have

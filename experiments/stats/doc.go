@@ -64,6 +64,8 @@
 //	                  that were not met; lognormal(2) still misses 12 of 100
 //	adjusted for      the interval leans toward the tail, which gets back most
 //	skewness          of what Student's loses
+//	cut to the        the adjusted interval of a share reached farther than the exact
+//	binomial bound    one of runs that are wholly 0 or 1, which is the worst case
 //	log scale         the interval is that of the logarithm, because a mean time is
 //	                  more than 0, and few samples do not show how long its tail is
 //	correlation       batches lean on their predecessor: the run is too short

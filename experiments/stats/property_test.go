@@ -83,12 +83,14 @@ func TestConfidenceWidens(t *testing.T) {
 }
 
 // If every run offers the same, pooling is averaging: the jackknife of a mean
-// is Student's interval, exactly. This pins its formula.
+// is Student's interval, exactly. This pins its formula. Only a share is cut to the
+// binomial bound, so these ratios are made to exceed 1.
 func TestJackknifeOfEqualParts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		ok := samples(0, 60).Filter(func(x []float64) bool { return len(x) > 1 }).Draw(t, "ok")
 		offered, yields := make([]float64, len(ok)), make([]float64, len(ok))
 		for i := range ok {
+			ok[i] += 61
 			offered[i], yields[i] = 60, ok[i]/60
 		}
 		pooled, averaged := RatioOfSums(ok, offered, 0.95), Mean(yields, 0.95)
