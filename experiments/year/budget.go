@@ -53,7 +53,7 @@ func (s *Study) toDecide(e *estimate.Estimate, allowed, confidence float64) (wor
 		chance, unknown, unseen = below, e.Unknown.Less, 0
 	}
 	if unknown > gap/2 {
-		if e.Unknown.Wants/2 > trial.WaitMax {
+		if isBeyondAnyBudget(e.Unknown) {
 			return 0, e.Unknown.Why
 		}
 		return max(deepening*s.Work(), waitsToRun*e.Unknown.Wants), e.Unknown.Why
@@ -64,6 +64,9 @@ func (s *Study) toDecide(e *estimate.Estimate, allowed, confidence float64) (wor
 	factor := max(2, margin*sampling*sampling, margin*(max(0, unseen-e.Unprovoked)/gap+sampling), min((chance+e.Untried+e.Unprovoked)/gap, deepening))
 	return dist.Saturate(float64(min(factor, factorMax) * float64(s.Work()))), nil
 }
+
+// isBeyondAnyBudget tells whether a doubt needs a far longer wait than any trial may have.
+func isBeyondAnyBudget(d trial.Doubt) bool { return d.Wants/2 > trial.WaitMax }
 
 // Advice says what would decide a goal, from the WorkToDecide of a result and what is unknown.
 // It recognizes only the wording of this version. [Result.ScaleWorkToDecide] needs no text.

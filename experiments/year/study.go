@@ -243,6 +243,10 @@ func (s *Study) focus(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 		return s.widestShare(goal)
 	}
 	judged := s.judged()
+	if goal.HalfNine {
+		_, inVain := staysWide(judged)
+		goal.HalfNine = !inVain
+	}
 	for i, pool := range s.evidence.Facts.Pools {
 		if pool.Goal == 0 {
 			rule := s.verdictOfTrials(i, judged)

@@ -73,6 +73,8 @@ func withoutRates(s *experiments.Scenario) string {
 type Point struct {
 	Study   *Study // nil if it is refused; its Work is that of the whole Sweep
 	Refused error  // a Refusal; the Needs of a *Shortfall are those of the whole Sweep
+
+	Imprecise *Imprecision // nil if the interval of its downtime spans at most half a nine
 }
 
 // sweep is the work on the points of a group.
@@ -86,8 +88,9 @@ type sweep struct {
 
 // Sweep estimates the years of the scenarios of one Group, with o.Work for all of them together.
 // They share episodes, so their errors are not independent. Unless it is to spend all of the work,
-// it ends when the answers are clear. After sim.ErrInterrupted the points have what was known, and
-// those not yet begun are empty. After any other error there are no points.
+// it ends when the answers are clear and no interval spans more than half a nine. An unavailability
+// below 3e-7 counts as 3e-7 for that. After sim.ErrInterrupted the points have what was known,
+// and those not yet begun are empty. After any other error there are no points.
 func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, error) {
 	w := &sweep{Options: o, points: make([]Point, len(scenarios)), archives: make(map[string]*archive)}
 	err := w.run(scenarios, spend)
@@ -107,19 +110,51 @@ func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 		}
 	}
 	// A curve needs narrow intervals first, because a verdict near the goal could take all of the
-	// work. Far within the goal and within four nines, the width matters less.
+	// work. Far within the goal and within four nines, half a nine is narrow enough.
 	const precision, fourNines, width = 0.145, 0.9999, 0.05
-	curve := plan.Goal{Thorough: true, Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
+	curve := plan.Goal{Thorough: true, HalfNine: true, Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
+	if err := w.refine(w.Work/3*2, curve, false); err != nil {
+		return err
+	}
+	// Half a nine leaves room for neighbours in the wrong order. Where trials are cheap, small
+	// downtimes get the precision of large ones.
+	const cheapPart = 16 // of the work
+	fine := curve
+	fine.Width = min(curve.Width, plan.DowntimeMin)
+	if err := w.refine(w.Work/cheapPart, fine, false); err != nil {
+		return err
+	}
 	verdict := curve
 	verdict.Allowed = allowed(w.Goal)
-	err := w.refine(w.Work/3*2, curve, false)
-	if err == nil {
-		err = w.refine(w.Work, verdict, false)
+	if err := w.conclude(verdict, false); err != nil || !spend {
+		return err
 	}
-	if err == nil && spend {
-		err = w.refine(w.Work, verdict, true)
+	return w.conclude(verdict, true)
+}
+
+// conclude refines the points with all of the work that is left, and notes which stay imprecise.
+func (w *sweep) conclude(goal plan.Goal, all bool) error {
+	for {
+		before := w.done.Load()
+		if err := w.refine(w.Work, goal, all); err != nil {
+			return err
+		}
+		// A point that was done may be wide again, because it has taken the later trials of the others.
+		if !w.noteImprecisions() || w.done.Load() == before {
+			return nil
+		}
 	}
-	return err
+}
+
+// noteImprecisions tells whether any point has one.
+func (w *sweep) noteImprecisions() (found bool) {
+	for i := range w.points {
+		if p := &w.points[i]; p.Study != nil {
+			p.Imprecise = p.Study.imprecision()
+			found = found || p.Imprecise != nil
+		}
+	}
+	return found
 }
 
 // open makes the first trials of a point. Only the first one watches the system without faults.

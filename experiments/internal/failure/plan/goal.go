@@ -17,6 +17,7 @@ type Goal struct {
 	Precision, Width float64
 
 	Thorough  bool // even a tiny downtime is wanted to within a small factor, as for a curve of nines
+	HalfNine  bool // a useful interval must also span at most half a nine; see ExcessInNines
 	EachTrial bool // a rule that must hold in each trial is still undecided
 }
 
@@ -55,7 +56,32 @@ func sides(e *estimate.Estimate) (value, below, above float64) {
 // Excess returns how many times wider the interval is than a useful one.
 func (g Goal) Excess(e *estimate.Estimate) float64 {
 	value, below, above := sides(e)
-	return min(max(below, above)/max(g.Precision*value, 1e-9), (below+above)/g.Width)
+	excess := min(max(below, above)/max(g.Precision*value, minutesMin), (below+above)/g.Width)
+	if g.HalfNine {
+		return max(excess, ExcessInNines(value, below, above))
+	}
+	return excess
+}
+
+// minutesMin stands in for a divisor of 0.
+const minutesMin = 1e-9
+
+const (
+	halfNine = 3.1622776601683795 // √10: the ratio of two downtimes that are half a nine apart
+
+	// DowntimeMin, about 10 s a year, is the least that an axis of nines must resolve. Without such a
+	// floor, the interval of a design that never fails would span infinitely many nines.
+	DowntimeMin = 3e-7 * estimate.Minutes
+)
+
+// ExcessInNines returns by what factor both sides of an interval must shrink until it spans half a nine.
+// Any downtime below DowntimeMin counts as DowntimeMin.
+func ExcessInNines(value, below, above float64) float64 {
+	excess := (above + float64(halfNine*below)) / max((halfNine-1)*value, minutesMin)
+	if room := halfNine*DowntimeMin - value; room > 0 { // up to there, the lower end does not matter
+		return min(excess, above/room)
+	}
+	return excess
 }
 
 // lacking returns how many minutes of doubt keep the estimate from being useful, where that is all
@@ -67,7 +93,11 @@ func (g Goal) lacking(e *estimate.Estimate) float64 {
 	}
 	value, below, above := sides(e)
 	margin := float64(g.Precision * value)
-	return max(leastOfWidth*(below+above), min(max(0, below-margin)+max(0, above-margin), below+above-g.Width))
+	lacking := min(max(0, below-margin)+max(0, above-margin), below+above-g.Width)
+	if g.HalfNine {
+		lacking = max(lacking, float64((below+above)*(1-1/max(1, ExcessInNines(value, below, above)))))
+	}
+	return max(leastOfWidth*(below+above), lacking)
 }
 
 // mustProvoke tells whether the estimate would be useless if the state of a line collapsed. A goal

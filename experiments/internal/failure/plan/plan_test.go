@@ -2,12 +2,15 @@ package plan
 
 import (
 	"fmt"
+	"math"
 	"testing"
 	"time"
 
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/modes/modestest"
 	"nines/experiments/internal/failure/trial"
+
+	"pgregory.net/rapid"
 )
 
 // crashes returns a table without trials.
@@ -110,4 +113,17 @@ func TestAnErraticModeForgetsNoLoss(t *testing.T) {
 	if n := len(row.Samples); n != estimate.Enough+1 || row.Samples[n-1].Lost != 1 {
 		t.Errorf("%d samples are left: %+v", n, row.Samples[n-1].Response)
 	}
+}
+
+func TestHalfANine(t *testing.T) {
+	const floor = 3e-7 * estimate.Minutes
+	spans := func(low, high float64) float64 { return math.Log10(max(high, floor) / max(low, floor)) }
+	rapid.Check(t, func(t *rapid.T) {
+		value := math.Pow(10, rapid.Float64Range(-4, 4).Draw(t, "magnitude"))
+		below, above := value*rapid.Float64Range(0, 1).Draw(t, "below"), math.Pow(10, rapid.Float64Range(-4, 4).Draw(t, "above"))
+		excess := ExcessInNines(value, below, above)
+		if got := spans(value-below/excess, value+above/excess); math.Abs(got-0.5) > 1e-6 {
+			t.Errorf("shrunk by its excess of %v, the interval spans %v nines", excess, got)
+		}
+	})
 }
