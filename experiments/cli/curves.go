@@ -114,9 +114,6 @@ func (r *running) doYears(all estimates) error {
 
 // mergeYears is doYears with the groups of all shards, so nothing is left to estimate.
 func (r *running) mergeYears() error {
-	if r.strict {
-		return strictYears()
-	}
 	all := estimates{}
 	if err := all.add(r.merged.Groups...); err != nil {
 		return err
@@ -189,9 +186,12 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 	some := estimates{}
 	for k, y := range years {
 		point := r.plan.Points[g.Points[k]]
-		one := present.YearPoint{Coordinates: report.NewCoordinates(point.Coordinates)}
+		one := present.YearPoint{Coordinates: report.NewCoordinates(point.Coordinates), Imprecise: y.Imprecise}
 		if short, ok := errors.AsType[*year.Shortfall](y.Refused); ok {
 			y.Refused = &year.Shortfall{Needs: dist.Saturate(float64(short.Needs) / g.Share)}
+		}
+		if one.Imprecise != nil {
+			one.Imprecise.Needs = dist.Saturate(float64(one.Imprecise.Needs) / g.Share)
 		}
 		if y.Refused != nil {
 			one.Refused = y.Refused.Error()

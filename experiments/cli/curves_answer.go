@@ -84,7 +84,7 @@ func (r *running) answerStoredYears() error {
 
 // answerYears prints the answer, sets the exit code, and writes the file of --junit.
 func (r *running) answerYears(c *present.Curves, dir string) error {
-	verdicts := c.Expectations()
+	verdicts := c.Expectations(r.strict)
 	count := make(map[string]int64)
 	for _, x := range verdicts.Expectations {
 		count[x.Status]++

@@ -48,14 +48,8 @@ func (f *yearFlags) take(flags *pflag.FlagSet) (string, error) {
 		return "", nil
 	case flags.Changed("replications"):
 		return "", misused("--replications does not apply with --year: a larger --budget narrows the confidence intervals")
-	case flags.Changed("strict"):
-		return "", strictYears()
 	}
 	return f.String(), nil
-}
-
-func strictYears() error {
-	return misused("--strict does not apply with --year, whose verdicts always allow for unobserved failures")
 }
 
 // String returns the flags as they can be typed again. Equal values give the same text, and

@@ -155,7 +155,7 @@ func TestCurvesRefuse(t *testing.T) {
 	nines := inCurvesFolder(t)
 	const calm = "--year --set faults.wear.until=30s "
 	for flags, said := range map[string]string{
-		"--goal 99%": "--goal needs --year", "--budget 1s": "--budget needs --year", "--year --strict": "does not apply", "--year --replications 3": "--budget",
+		"--goal 99%": "--goal needs --year", "--budget 1s": "--budget needs --year", "--year --replications 3": "--budget",
 		calm: "no fault has a rate", calm + "--dry-run": "no fault has a rate", calm + "--shard 1/2": "no fault has a rate", calm + "--on slurm --shards 2 --dry-run": "no fault has a rate",
 		"--year --set study.variants.one=~ --set study.variants.two=~": "more than 10 years",
 	} {
@@ -164,6 +164,31 @@ func TestCurvesRefuse(t *testing.T) {
 	if left, _ := os.ReadDir("."); len(left) != 1 {
 		t.Errorf("%v are left", left)
 	}
+}
+
+// The budget buys too few trials of crashes that overlap, which cause most of the downtime.
+func TestStrictCurvesNeedEstimates(t *testing.T) {
+	tier.Middle(t)
+	nines := inCurvesFolder(t)
+	write(t, "s.yaml", `
+systems: {db: {kind: raft, replicas: 9}}
+load: {users: {calls: db, open: 300/s}}
+faults: {wear: {crash: each(db), life: exponential(30d), repair: exponential(4h)}}
+study: {axes: {faults.wear.life: [exponential(3d), exponential(10d)]}}
+`)
+	const sweep, first = "sweep s.yaml --year --budget 1s ", "2 of 2 configurations have no estimate."
+	if out := nines(cli.Met, sweep+"-o lax", "The simulation limit", "Try --budget"); !strings.HasPrefix(out, first) {
+		t.Errorf("the output does not begin with %q:\n%s", first, out)
+	}
+	nines(cli.Undecided, sweep+"-o lax --resume --strict --junit j.xml", first)
+	if junit := textOf(t, "j.xml"); strings.Count(junit, "<skipped") != 2 || !strings.Contains(junit, "Try --budget") {
+		t.Error(junit)
+	}
+	nines(cli.Met, sweep+"--shard 1/1 -o part")
+	nines(cli.Undecided, "merge part --strict -o merged", first)
+
+	write(t, "s.yaml", strings.Replace(curvesScenario, ", dead: {faults.wear.repair: 20y}", "", 1))
+	nines(cli.Met, "sweep s.yaml --year --strict -o whole")
 }
 
 // The budget that a refusal names must be enough although the group gets only a share of it.

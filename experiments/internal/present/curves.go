@@ -25,6 +25,10 @@ type YearPoint struct {
 	Coordinates report.Coordinates `json:"coordinates"`
 	Refused     string             `json:"refused,omitempty"` // why it has no Result
 	Reference   *YearReference     `json:"reference,omitempty"`
+	Imprecise   *year.Imprecision  `json:"imprecise,omitempty"` // its Needs are those of the whole study
+
+	// NoEstimate is set if it was refused or has only bounds. The folders of 1.1.0 and before lack it.
+	NoEstimate bool `json:"noEstimate,omitempty"`
 }
 
 // YearReference is the downtime that the scenario's reference formula predicts for a configuration. It is
@@ -65,6 +69,7 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 		scenarios[point.groupKey(file.Study.Axes)] = p.Scenario
 	}
 	for i, p := range points {
+		c.Points[i].NoEstimate = !p.estimated()
 		if s := scenarios[p.groupKey(file.Study.Axes)]; s != nil {
 			c.Points[i].Reference = referenceOf(s, p.Result != nil && p.Judged() != p.Result)
 		}

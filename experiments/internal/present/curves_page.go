@@ -85,7 +85,7 @@ func (v curvesView) verdictSection() (s layout.Section) {
 	for _, line := range slices.SortedStableFunc(slices.Values(lines), goalCrossingFirst)[:min(len(lines), curvesShown)] {
 		answers = append(answers, c.answer(line))
 	}
-	s.Add(verdict, append(answers, c.shareAnswers(lines)...))
+	s.Add(verdict, append(layout.List(c.withGaps(answers)), c.shareAnswers(lines)...))
 	return s
 }
 

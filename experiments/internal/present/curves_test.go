@@ -85,6 +85,7 @@ func untried(at ...int) func(int, *YearPoint) {
 	return func(i int, p *YearPoint) {
 		if slices.Contains(at, i) {
 			p.BadMinutes = year.Estimate{Value: 7, Low: 4, High: 8000}
+			p.Imprecise = &year.Imprecision{Unknown: "rare faults", Needs: 250 * year.WorkPerSecond}
 		}
 	}
 }
@@ -110,17 +111,27 @@ var curveCases = []struct {
 	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only for systems.db = {replicas: "},
 	{"no axis", threeVariants, nil, "99.9997|met in variant \"five\", and undecided in variant \"three\", and missed in variant \"one\""},
 	{"one value", "  axes: {faults.wear.life: [3d]}", nil, "99.20%|is missed"},
-	{"two axes", threeVariants + lives + repairs, refuse(19), "\"three (wear.repair=8h)\" reaches 99.99% if the MTTF of a machine is at least 58 days"},
+	{"two axes", threeVariants + lives + repairs, refuse(19), "1 of 45 configurations has no estimate|\"three (wear.repair=8h)\" reaches 99.99% if the MTTF of a machine is at least 58 days"},
 	{"three axes", lives + repairs + "    systems.db.replicas: [3, 5]", noGoal, "\"wear.repair=8h, db.replicas=3\" serves 97.2%"},
 	{"lockstep", "  lockstep: [[faults.wear.life, faults.wear.repair]]\n  axes:\n    faults.wear.life: [1d, 100d, 1y]\n" + repairs, nil, "The design reaches|wear.repair"},
 	{"no goal", threeVariants + lives, noGoal, "\"one\" serves 94.7% [94.5, 95.0] of a year's requests for wear.life = 3 days, and 99.954%|Unobserved failures could add up to 20"},
-	{"gap", lives, refuse(3), "The design reaches 99.99% only for wear.life = 30 days and 1 year; it has no estimate at some values.|\" at 100 days: No estimate: it never heals."},
-	{"all refused", lives, refuse(-1), "The design has no estimate.|it never heals"},
+	{"gap", lives, refuse(3), "1 of 5 configurations has no estimate: \"wear.life\" at 100 days. It never heals. The design reaches 99.99% only for wear.life = 30 days and 1 year; it has no estimate at some values.|\" at 100 days: No estimate: it never heals."},
+	{"all refused", lives, refuse(-1), "5 of 5 configurations have no estimate. It never heals. The design has no estimate.|it never heals"},
 	{"wide", lives, func(_ int, p *YearPoint) {
 		p.BadMinutes, p.Unknown.What = year.Estimate{Value: max(20, p.BadMinutes.Value), High: p.BadMinutes.High + 100}, "a backlog"
 	}, "The design may reach|spans all values tried|undecided|Not simulated: a backlog"},
-	{"untried at one value", lives, untried(2), "The design reaches 99.99% for wear.life = 100 days and 1 year. Too little was simulated for an estimate at 30 days.|4.0 to 8,000 ?"},
-	{"untried", lives, untried(2, 3, 4), "Whether the design reaches 99.99% is undecided for wear.life = 30 days to 1 year."},
+	{"untried at one value", lives, untried(2), "1 of 5 configurations has no estimate: \"wear.life\" at 30 days. The simulation limit was too low to simulate rare faults. Try --budget 5m, or|The design reaches 99.99% for wear.life = 100 days and 1 year. Too little was simulated for an estimate at 30 days.|4.0 to 8,000 ?"},
+	{"untried", lives, untried(2, 3, 4), "3 of 5 configurations have no estimate|Whether the design reaches 99.99% is undecided for wear.life = 30 days to 1 year."},
+	{"imprecise", lives, func(i int, p *YearPoint) {
+		if i == 4 {
+			p.BadMinutes.Low, p.Episodes, p.Imprecise = 0, 31, &year.Imprecision{Needs: 100 * year.WorkPerSecond}
+		}
+	}, "The design reaches|1 of 5 configurations has a confidence interval wider than half a nine: \"wear.life\" at 1 year. The simulation limit allowed too few trials (simulated incidents): at most 31 for each. Try --budget 110s"},
+	{"imprecise for good", lives, func(i int, p *YearPoint) {
+		if i == 4 {
+			p.BadMinutes.Low, p.Imprecise = 0, &year.Imprecision{Unknown: "a leak", Remedy: "Give each call a timeout."}
+		}
+	}, "The design reaches|at 1 year. No --budget is large enough to simulate a leak. Give each call a timeout."},
 	{"loose", lives, func(i int, p *YearPoint) {
 		if i == 2 {
 			p.BadMinutes.High *= 4

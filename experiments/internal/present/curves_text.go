@@ -30,13 +30,18 @@ const (
 func (c *Curves) Tell(p *Page) {
 	all := c.leadingLines()
 	first := slices.SortedStableFunc(slices.Values(all), goalCrossingFirst)[:min(len(all), curvesShown)]
-	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
+	answers := []string{c.answer(first[0])}
 	for _, v := range first[1:] {
 		sentence := v.answer(c.downtimeName())
 		if v.axis.Path == "" {
 			sentence = c.answer(v)
 		}
-		p.Verbatim(p.Wrap(sentence, p.Style.Width))
+		answers = append(answers, sentence)
+	}
+	answers = c.withGaps(answers)
+	p.Heading(p.Wrap(answers[0], p.Style.Width))
+	for _, answer := range answers[1:] {
+		p.Verbatim(p.Wrap(answer, p.Style.Width))
 	}
 	p.notes(c.shareAnswers(all))          // on other reported ratios, such as stale reads
 	leading, _ := c.RankedCaveats.Split() // those that could overturn the answer

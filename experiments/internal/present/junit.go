@@ -26,17 +26,25 @@ func (y *AllYears) Expectations() *report.Document {
 }
 
 // Expectations returns the verdicts on the goal and the invariants of each configuration.
-// A configuration that could not be estimated is undecided.
-func (c *Curves) Expectations() *report.Document {
+// A configuration that was refused is undecided. With strict, so is one that has only bounds.
+func (c *Curves) Expectations(strict bool) *report.Document {
 	d := &report.Document{Scenario: c.Scenario, Seed: c.Seed, RankedCaveats: c.RankedCaveats}
 	for _, y := range c.Points {
 		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots separate package names
 		if y.Result == nil {
 			// CI systems track a test case by its name, so this one keeps the wording of 1.0.0.
 			addSuite(d, name, report.Expectation{Text: "the point has a year", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
-		} else {
-			addSuite(d, name, y.testCases()...)
+			continue
 		}
+		cases := y.testCases()
+		if strict {
+			estimate := report.Expectation{Text: "the configuration has an estimate", Status: caseStatus(!y.NoEstimate, false), Found: y.availabilitySentence() + "."}
+			if y.NoEstimate && y.Imprecise != nil {
+				estimate.Why = paragraph(imprecisionSentences([]YearPoint{y})...)
+			}
+			cases = append(cases, estimate)
+		}
+		addSuite(d, name, cases...)
 	}
 	return d
 }
