@@ -52,6 +52,7 @@ type Curves struct {
 	Results  string      `json:"results,omitempty"` // the folder; not in its own file
 
 	VariantAxes []CurveAxis `json:"variantAxes,omitempty"` // those that only some variants vary
+	OwnValues   []string    `json:"ownValues,omitempty"`   // the paths of the axes whose values a variant lists itself
 
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all points
 }

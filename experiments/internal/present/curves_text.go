@@ -51,7 +51,7 @@ func (c *Curves) Tell(p *Page) {
 		all = first
 	}
 	notes, shown := c.notes(), 0
-	for i, lines := range groupedBy(all, func(v curve) string { return v.axis.Path }) {
+	for i, lines := range groupedBy(all, func(v curve) string { return fmt.Sprintf("%s %q", v.axis.Path, v.axis.Values) }) {
 		if i > 0 {
 			p.Line("")
 		}

@@ -7,14 +7,22 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // This file arranges a sweep --year whose variants may have different axes. An axis has lines only for
 // the variants that vary it.
 
-// arrange sets the Axes and the VariantAxes.
+// arrange sets the Axes, the VariantAxes and OwnValues.
 func (c *Curves) arrange(file *experiments.File) {
 	for _, a := range c.arranged(file) {
+		hasOwn := func(p YearPoint) bool {
+			return yamledit.At(file.Tree, "study", "variants", p.Variant, axes.Key, a.Path) != nil
+		}
+		if slices.ContainsFunc(c.Points, hasOwn) {
+			c.OwnValues = append(c.OwnValues, a.Path)
+		}
 		if a.pointCount() == len(c.Points) {
 			c.Axes = append(c.Axes, a)
 		} else {
@@ -97,8 +105,8 @@ func (c *Curves) arrangedAlike(file *experiments.File, alike []int) (all []Curve
 }
 
 // having returns those of some axes that the configuration's variant has.
-func (p YearPoint) having(axes []experiments.Axis) []experiments.Axis {
-	return slices.DeleteFunc(slices.Clone(axes), func(a experiments.Axis) bool { return p.Coordinates[a.Path] == "" })
+func (p YearPoint) having(all []experiments.Axis) []experiments.Axis {
+	return slices.DeleteFunc(slices.Clone(all), func(a experiments.Axis) bool { return p.Coordinates[a.Path] == "" })
 }
 
 // leadingLines returns lines on which each configuration lies once: those of the first axis that its
@@ -108,7 +116,7 @@ func (c *Curves) leadingLines() (all []curve) {
 	for _, a := range c.allAxes() {
 		for _, v := range c.curves(a) {
 			if !shown[slices.Max(v.Points)] {
-				all = append(all, v)
+				all = append(all, c.onOwnValues(v))
 			}
 			for _, i := range v.Points {
 				shown[i] = true
@@ -126,6 +134,28 @@ func (c *Curves) leadingLines() (all []curve) {
 		rest.Lines = []CurveLine{line}
 	}
 	return append(all, c.curves(rest)...)
+}
+
+// onOwnValues returns a line on an axis without the values that only other variants have. Those are no
+// gaps in its study, so a threshold may lie across them.
+func (c *Curves) onOwnValues(v curve) curve {
+	if !slices.Contains(c.OwnValues, v.axis.Path) {
+		return v
+	}
+	a, line := v.axis, CurveLine{Name: v.Name}
+	a.Values, a.Places = nil, nil
+	for k, i := range v.Points {
+		if i < 0 {
+			continue
+		}
+		a.Values, line.Points = append(a.Values, v.axis.Values[k]), append(line.Points, i)
+		if v.axis.Places != nil {
+			a.Places = append(a.Places, v.axis.Places[k])
+		}
+	}
+	line.Crossings = a.crossings(c.pointsOn(line))
+	a.Lines = []CurveLine{line}
+	return c.curves(a)[0]
 }
 
 // fits reports whether one of the stored VariantAxes is consistent with the stored configurations.
