@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/param"
 )
 
@@ -138,7 +139,7 @@ func (c *Challenge) Exam(tree *document.Node) *document.Node {
 	if n := c.written.replications; n != nil {
 		study = With(study, "replications", n)
 	}
-	study = With(study, "variants", c.variants(tree))
+	study = With(study, "variants", c.variants(axes.Without(tree)))
 	unwatched := With(With(&exam, "measure.report", nil), "figures", document.NewList())
 	return With(With(unwatched, "study", study), "expect", c.written.goal)
 }
