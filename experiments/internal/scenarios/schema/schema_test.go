@@ -146,6 +146,7 @@ mutant: {m: {systems.a.calls.b.retry: {times¤: 1}, systems.a.replicas.A: 1, sys
 figures: [{kind¤: bars¤, y: yield(users, reads, during cut)}, {title¤: }]
 reference: [{expected¤: 1}]
 reference: {variant: [{expected¤: 1}]}
+study: {variants: {a: {axes¤: {faults¤.cut.for: [1s]}}}}
 question: {ask¤: x}
 challenge: {may¤: {systems.a.threads: {from¤: 1}}}`
 
