@@ -29,23 +29,17 @@ func (s *Study) imprecision() *Imprecision {
 		return nil
 	}
 	if doubt, stays := staysWide(e); stays {
-		return imprecisionFrom(cmp.Or[trial.Cause](doubt.Why, trial.WhyTooLong), 0)
+		why := cmp.Or[trial.Cause](doubt.Why, trial.WhyTooLong)
+		return &Imprecision{Unknown: why.String(), Remedy: advice(0, why)}
 	}
 	needs := dist.Saturate(min(max(factorMin, margin*excess), factorMax) * float64(s.Options.Work))
-	switch half := (i.High - i.Low) / 2; {
-	case e.Unknown.More+e.Unknown.Less > half:
-		return imprecisionFrom(e.Unknown.Why, needs)
+	switch half, why := (i.High-i.Low)/2, e.Unknown.Why; {
+	case e.Unknown.More+e.Unknown.Less > half && why != nil:
+		return &Imprecision{Unknown: why.String(), Needs: needs, Remedy: trial.Remedy(why)}
 	case e.Untried > half:
-		return imprecisionFrom(trial.WhyUntried, needs)
+		return &Imprecision{Unknown: trial.WhyUntried.String(), Needs: needs}
 	}
-	return imprecisionFrom(nil, needs)
-}
-
-func imprecisionFrom(why trial.Cause, needs int64) *Imprecision {
-	if why == nil {
-		return &Imprecision{Needs: needs}
-	}
-	return &Imprecision{Unknown: why.String(), Needs: needs, Remedy: trial.Remedy(why)}
+	return &Imprecision{Needs: needs}
 }
 
 // staysWide returns the time that no budget can simulate, and whether that alone spans more than half a nine.

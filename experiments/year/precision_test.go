@@ -2,6 +2,7 @@ package year_test
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"nines/experiments"
@@ -82,5 +83,18 @@ func TestAnImprecisePointNamesTheWorkThatHelps(t *testing.T) {
 		if ninesSpanned(p) > 0.5 {
 			t.Errorf("with a work of %d, point %d spans %.2f nines", needs, i, ninesSpanned(p))
 		}
+	}
+}
+
+// The pool may grow for hours, until it has all connections of the server.
+func TestAPointThatNoBudgetHelpsNamesARemedy(t *testing.T) {
+	p := sweptGroup(t, pointsOf(t, `
+systems: {db: {kind: primary, replicas: 1, connections: 10}}
+load: {users: {calls: db, open: 1/s, deadline: 5s, pool: {size: 10, idle: 8h}, query: 1s}, apps: {calls: db, open: 1/s}}
+faults: {f: {slow: db, factor: 1.1, life: exponential(100d), repair: 1m}}
+measure: {to: 60s}
+`), year.WorkMin)[0]
+	if got := p.Imprecise; got == nil || got.Needs != 0 || !strings.Contains(got.Remedy, "idle timeout") {
+		t.Errorf("the point spans %.2f nines; its imprecision is %+v", ninesSpanned(p), got)
 	}
 }

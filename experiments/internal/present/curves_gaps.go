@@ -99,10 +99,7 @@ func imprecisionSentences(points []YearPoint) (sentences []string) {
 		sentences = append(sentences, why, fmt.Sprintf("Try --budget %s, or make trials cheaper with fewer machines, requests or heartbeats.", sim.FormatDuration(year.Budget(needs))))
 	}
 	if hopeless != nil {
-		sentences = append(sentences, "No --budget is large enough to simulate "+words.List(firstReasons(hopeless), "and")+".")
-		if remedies == nil {
-			remedies = []string{"Scale down load and capacity by the same factor, or do so with timers and repair times."}
-		}
+		sentences = append(sentences, "The trials could not simulate "+words.List(firstReasons(hopeless), "and")+".")
 	}
 	return append(sentences, firstReasons(remedies)...)
 }

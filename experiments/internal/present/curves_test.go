@@ -131,7 +131,7 @@ var curveCases = []struct {
 		if i == 4 {
 			p.BadMinutes.Low, p.Imprecise = 0, &year.Imprecision{Unknown: "a leak", Remedy: "Give each call a timeout."}
 		}
-	}, "The design reaches|at 1 year. No --budget is large enough to simulate a leak. Give each call a timeout."},
+	}, "The design reaches|at 1 year. The trials could not simulate a leak. Give each call a timeout."},
 	{"loose", lives, func(i int, p *YearPoint) {
 		if i == 2 {
 			p.BadMinutes.High *= 4
