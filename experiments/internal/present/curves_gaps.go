@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
@@ -94,12 +95,12 @@ func imprecisionSentences(points []YearPoint) (sentences []string) {
 	if needs > 0 {
 		why := "The simulation limit allowed too few trials (simulated incidents): at most " + words.Grouped(trials) + " for each."
 		if unknown != nil {
-			why = "The simulation limit was too low to simulate " + words.List(firstReasons(unknown), "and") + "."
+			why = "The simulation limit was too low to simulate " + strings.Join(firstReasons(unknown), ", or ") + "."
 		}
 		sentences = append(sentences, why, fmt.Sprintf("Try --budget %s, or make trials cheaper with fewer machines, requests or heartbeats.", sim.FormatDuration(year.Budget(needs))))
 	}
 	if hopeless != nil {
-		sentences = append(sentences, "The trials could not simulate "+words.List(firstReasons(hopeless), "and")+".")
+		sentences = append(sentences, "The trials could not simulate "+strings.Join(firstReasons(hopeless), ", or ")+".")
 	}
 	return append(sentences, firstReasons(remedies)...)
 }
