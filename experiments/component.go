@@ -138,7 +138,7 @@ func (w *World) chosen(s Selector, draw func(Component) uint64) (chosen []Compon
 	slices.SortStableFunc(chosen, func(a, b Component) int { return cmp.Compare(draw(a), draw(b)) })
 	half := (len(chosen) - 1) / 2
 	switch {
-	case s.Random > 0:
+	case s.Counted():
 		return chosen[:min(s.Random, int64(len(chosen)))]
 	case s.Part == "minority":
 		return chosen[:half]

@@ -53,7 +53,7 @@ func (w *World) choose(s Selector, draw ticket, taken map[nodes.ID]bool, whole b
 	if whole {
 		chosen = w.onePerMachine(chosen)
 	}
-	if s.Random > 0 {
+	if s.Counted() {
 		chosen = without(chosen, taken) // random(1) beside random(1) is another machine
 	}
 	if !s.plain() {
@@ -65,7 +65,7 @@ func (w *World) choose(s Selector, draw ticket, taken map[nodes.ID]bool, whole b
 	// the two of one fault are the whole.
 	half := (len(chosen) - 1) / 2
 	switch {
-	case s.Random > 0:
+	case s.Counted():
 		chosen = chosen[:min(s.Random, int64(len(chosen)))]
 	case s.Part == "minority":
 		chosen = chosen[:half]

@@ -25,7 +25,8 @@ type Target struct {
 // Selector chooses machines: a name, or a choice among those of a name.
 type Selector struct {
 	Name   string // a site, a system, a machine, system.site, system.role; empty: every machine
-	Random int64  // so many of them, drawn anew for each episode; 0: all
+	Random int64  // so many of them, drawn anew for each episode; 0: all, unless None is set
+	None   bool   // random(0): nobody, as the first point of a study of failed machines
 	Part   string // "minority" or "majority" of them, drawn likewise
 
 	Any []Selector // instead of all that: everybody whom one of these chooses
@@ -89,10 +90,10 @@ func parseSelector(text string) (Selector, error) {
 	case "random":
 		count, of, _ := strings.Cut(inside, ",")
 		n, err := strconv.ParseInt(strings.TrimSpace(count), 10, 64)
-		if err != nil || n < 1 {
+		if err != nil || n < 0 {
 			return Selector{}, fmt.Errorf("%s: expected a number of machines, as in random(2) or random(2, A)", text)
 		}
-		return Selector{Name: among(of), Random: n}, nil
+		return Selector{Name: among(of), Random: n, None: n == 0}, nil
 	case "each", "rolling":
 		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that affects individual machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
 	case roleLeader, "primary", "master":
@@ -121,11 +122,19 @@ func among(text string) string {
 }
 
 // plain tells whether the selector stands for everybody of its name.
-func (s Selector) plain() bool { return s.Random == 0 && s.Part == "" && s.Any == nil }
+func (s Selector) plain() bool { return !s.Counted() && s.Part == "" && s.Any == nil }
+
+// Counted tells whether the selector is random(N), so that Random is the number of its machines.
+func (s Selector) Counted() bool { return s.Random > 0 || s.None }
+
+// Draws tells whether the selector chooses among its machines anew for each episode.
+func (s Selector) Draws() bool {
+	return s.Counted() || s.Part != "" || slices.ContainsFunc(s.Any, Selector.Draws)
+}
 
 // Fixed tells whether the selector means the same machines at any time.
 func (s Selector) Fixed() bool {
-	return s.Random == 0 && s.Part == "" && !strings.HasSuffix(s.Name, "."+roleLeader) &&
+	return !s.Draws() && !strings.HasSuffix(s.Name, "."+roleLeader) &&
 		!slices.ContainsFunc(s.Any, func(one Selector) bool { return !one.Fixed() })
 }
 
@@ -142,9 +151,9 @@ func (s Selector) String() string {
 	switch {
 	case s.Any != nil:
 		return join(s.Any, "+")
-	case s.Random > 0 && s.Name != "":
+	case s.Counted() && s.Name != "":
 		return fmt.Sprintf("random(%d, %s)", s.Random, s.Name)
-	case s.Random > 0:
+	case s.Counted():
 		return fmt.Sprintf("random(%d)", s.Random)
 	case s.Part != "" && s.Name != "":
 		return s.Part + "(" + s.Name + ")"

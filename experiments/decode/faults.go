@@ -37,7 +37,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		if harm, ok := fault.Harm.(selective); ok && d.sited && d.wrong == nil && len(s.Systems) == len(d.named.systems) {
 			d.applies(s, target, harm, fault.Target.Groups)
 		}
-		if t := &fault.Target; kind.Whole && (t.Each || t.Rolling || slices.ContainsFunc(t.Groups, chooses)) {
+		if t := &fault.Target; kind.Whole && (t.Each || t.Rolling || slices.ContainsFunc(t.Groups, experiments.Selector.Draws)) {
 			d.Errorf(target, "a %s targets a whole system, and goes through its machines by itself: write only the name of the system", kind.Name)
 		}
 		right := d.Read(f, fault.Harm.Params(), "faults."+fault.Name)
@@ -71,10 +71,6 @@ func (d *decoder) possible(kinds []string, fault *document.Node) []string {
 		}
 	}
 	return kinds
-}
-
-func chooses(s experiments.Selector) bool {
-	return s.Random > 0 || s.Part != "" || slices.ContainsFunc(s.Any, chooses)
 }
 
 // selective is a fault that applies only to some kinds of systems.

@@ -205,8 +205,8 @@ func (v *Variant) Restore(i int, stored Status, strict bool) {
 	v.Expectations[i] = x
 }
 
-// unstruck returns the faults that have hit nobody in a run. A fault that is switched off is not
-// missed, and neither is a response to failures that did not come.
+// unstruck returns the faults that have hit nobody in a run. A fault that is switched off or aimed at
+// random(0) is not missed, and neither is a response to failures that did not come.
 func unstruck(o *experiments.Observation) (names []string) {
 	end := o.Scenario.Window.To
 	for i := range o.Scenario.Faults {
@@ -215,7 +215,8 @@ func unstruck(o *experiments.Observation) (names []string) {
 			counts := p.From < end || f.At >= end || f.Follows != ""
 			return p.Fault == f.Name && !p.Missed && counts
 		}
-		switchedOff := f.Off() || f.Chance != nil && !(*f.Chance > 0)
+		isNobody := func(s experiments.Selector) bool { return s.None }
+		switchedOff := f.Off() || f.Chance != nil && !(*f.Chance > 0) || slices.ContainsFunc(f.Target.Groups, isNobody)
 		if !switchedOff && f.If != experiments.Failing && !slices.ContainsFunc(o.Episodes, struck) {
 			names = append(names, f.Name)
 		}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
@@ -96,7 +95,7 @@ func schedules(file *experiments.File, variant *experiments.Scenario) (all []Yea
 		f := &p.Scenario.Faults[0]
 		length, ends := f.Length()
 		recurs := f.Every != nil && f.Until == 0 && ends && length < f.Every.Mean()
-		movesOn := f.Target.Each || f.Target.Rolling || slices.ContainsFunc(f.Target.Groups, modes.Draws)
+		movesOn := f.Target.Each || f.Target.Rolling || slices.ContainsFunc(f.Target.Groups, experiments.Selector.Draws)
 		isOtherAxis := func(s experiments.Setting) bool {
 			return s.Path != "faults."+f.Name+".every" && s.Path != "faults."+f.Name+".for"
 		}

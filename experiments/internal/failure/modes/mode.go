@@ -106,7 +106,7 @@ func (m *Mode) Ways() (targets, parts float64) {
 	for _, in := range m.example.Incidents {
 		r := in.Risk
 		for _, b := range in.Blows {
-			switch draws := slices.ContainsFunc(b.Fault.Target.Groups, Draws); {
+			switch draws := slices.ContainsFunc(b.Fault.Target.Groups, experiments.Selector.Draws); {
 			case b.Fault != r.Fault && draws && !IsRescue(b.Fault):
 				targets, parts = targets*unknownChoices, parts*unknownChoices
 			case b.Fault != r.Fault:
@@ -144,11 +144,6 @@ func (m *Mode) HitsTwice() bool { return m.inPart > 0 || 2*m.dependent > m.count
 
 // unknownChoices stands for those of a follower: one machine of a usual group.
 const unknownChoices = 5
-
-// Draws tells whether a selector chooses among its machines anew for each strike.
-func Draws(s experiments.Selector) bool {
-	return s.Random > 0 || s.Part != "" || slices.ContainsFunc(s.Any, Draws)
-}
 
 // Remote tells whether a mode is so rare that the calendar would most likely lack it at the real rates.
 func (m *Mode) Remote() bool {

@@ -99,7 +99,7 @@ func Survey(w *experiments.World, faults []experiments.Fault) *Cluster {
 		if _, wild := f.Harm.(experiments.Monkey); wild || f.Target.Components || f.Kind.Path {
 			continue
 		}
-		if slices.ContainsFunc(f.Target.Groups, modes.Draws) {
+		if slices.ContainsFunc(f.Target.Groups, experiments.Selector.Draws) {
 			numbers = choices
 		}
 		for turn := range w.Turns(f) {

@@ -96,7 +96,7 @@ func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
 	if slices.ContainsFunc(parts, func(p modes.Part) bool { return p != parts[0] }) {
 		r.Parts = parts
 	}
-	if slices.ContainsFunc(r.Target.Groups, modes.Draws) {
+	if slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws) {
 		r.Choices = float64(max(1, len(reach(w, r, 0))))
 		if g := r.Target.Groups[0]; r.Target.Components {
 			r.Choices = float64(w.Turns(&experiments.Fault{Target: experiments.Target{Each: true, Components: true, Groups: []experiments.Selector{{Name: g.Name}}}}))
@@ -138,7 +138,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 // nameTarget notes the machines of one system that a risk always hits together, if it does.
 func (s *Stage) nameTarget(c *modes.Class, r *modes.Risk, w *experiments.World) {
 	ofMachines := !r.Kind.Groups && !r.Kind.Path && !r.Kind.Moves && !r.Target.Components
-	varies := r.Sources > 1 || r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, modes.Draws)
+	varies := r.Sources > 1 || r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws)
 	if !ofMachines || varies || slices.ContainsFunc(r.Target.Groups, s.isPlace) {
 		return
 	}
@@ -172,7 +172,7 @@ func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 		for _, built := range w.Systems {
 			all = append(all, built.Instance.Members()...)
 		}
-	case !r.Target.Each && (r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, modes.Draws)):
+	case !r.Target.Each && (r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws)):
 		widen(r.Target.Groups)
 	default:
 		all = slices.Concat(w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)...)

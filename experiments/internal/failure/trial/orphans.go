@@ -132,7 +132,7 @@ func (c *callers) orphansOf(kind *experiments.FaultKind, g experiments.Selector)
 		}
 	}
 	switch {
-	case g.Random > 0:
+	case g.Counted():
 		return min(g.Random, c.total) * c.mostOnOneHost(candidates)
 	case g.Part == "" && isWholePlace(c.world.Scenario, among.Name):
 		return sum

@@ -106,7 +106,7 @@ func machineCounts(texts []string) map[string]float64 {
 	var pools []string
 	counts := distinct(texts, func(r *document.Reader, n *document.Node) float64 {
 		s, err := experiments.ParseSelector(n.Text)
-		if err != nil || s.Random == 0 {
+		if err != nil || !s.Counted() {
 			r.Errorf(n, "no number of machines")
 		}
 		pools = append(pools, s.Name)

@@ -11,7 +11,7 @@ func ExampleRead() {
 	for _, values := range [][]string{
 		{"500ms", "1m"},
 		{"5%", "0.5"},
-		{"random(1, api)", "random(3, api)"},
+		{"random(0, api)", "random(3, api)"},
 		{"random(1, api)", "random(3, db)"},
 		{"one", "quorum"},
 	} {
@@ -21,7 +21,7 @@ func ExampleRead() {
 	// Output:
 	// 0.5 60
 	// 0.05 0.5
-	// 1 3
+	// 0 3
 	// NaN NaN
 	// NaN NaN
 }
