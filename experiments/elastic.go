@@ -71,14 +71,6 @@ func (w *World) spares(p place) (all []nodes.ID) {
 	return all
 }
 
-// inTurn returns whom each() and rolling() hit one by one, before holders replaces them.
-func (w *World) inTurn(f *Fault, draw ticket) []nodes.ID {
-	if w.sharedNodes != nil && f.Kind.hitsMachines() {
-		return w.gather(f.Target.Groups[0], draw, nil, f.Kind, w.nodesWithin)
-	}
-	return w.gather(f.Target.Groups[0], draw, nil, f.Kind, func(_ Selector, members []nodes.ID) []nodes.ID { return members })
-}
-
 // Arbiter notes that a machine stands for a service that is replicated over all sites, such as the
 // control plane of a cluster. In a partition it is on the side with the most machines.
 func (w *World) Arbiter(id nodes.ID) { w.arbiters = append(w.arbiters, id) }

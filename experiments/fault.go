@@ -75,7 +75,7 @@ func (s *Schedule) Periodic() bool {
 // related returns the parameters that tie an episode to others, and those that qualify a rate.
 func (s *Schedule) related() []param.Param {
 	return []param.Param{
-		{Name: "together", Label: "common-cause share", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures); the two machines are repaired separately"},
+		{Name: "together", Label: "common-cause share", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures), or with each-site() a second site; the two are repaired separately"},
 		{Name: "stagger", Label: "time between machines", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
 		{Name: "follows", Label: "triggering fault", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
 		{Name: "wait", Label: "delay after the trigger", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},

@@ -10,7 +10,7 @@ import (
 	"nines/sim/dist"
 )
 
-// injector runs the schedule of one fault, or of one machine's own where each
+// injector runs the schedule of one fault, or of one machine or site where each
 // has its own.
 type injector struct {
 	world  *World
@@ -18,8 +18,8 @@ type injector struct {
 	of     string // the name of the fault of the scenario that it belongs to
 	source uint32
 	draws  struct{ gap, life, mend, target, follow sim.Key }
-	only   []nodes.ID  // the machine, where each has a schedule of its own
-	turn   int64       // its place among these machines
+	only   *unit       // the machine or site, where each has a schedule of its own
+	turn   int64       // its place among these
 	struck []Component // whom the latest episode hits, of a fault of components
 	count  uint64      // episodes begun
 	begin  sim.Kind
@@ -45,18 +45,18 @@ func (w *World) inject() {
 			all.first()
 			continue
 		}
-		for turn, id := range w.inTurn(f, all.ticket(0)) {
-			j := w.injector(f, []nodes.ID{id})
+		for turn, u := range w.units(f, all.ticket(0)) {
+			j := w.injector(f, &u)
 			j.turn = int64(turn)
 			j.first()
 		}
 	}
 }
 
-func (w *World) injector(f *Fault, only []nodes.ID) *injector {
+func (w *World) injector(f *Fault, only *unit) *injector {
 	e, entity := w.Engine, sim.NoEntity
 	if only != nil {
-		entity = sim.HashString(w.Cluster.Node(only[0]).Name())
+		entity = w.entity(*only)
 	}
 	j := &injector{
 		world: w, fault: f, of: f.Name, only: only, source: e.Source("fault "+f.Name, entity),
@@ -246,21 +246,31 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	switch {
 	case j.only != nil:
-		return [][]nodes.ID{w.holders(j.only, j.fault.Kind.hitsMachines())}, true
+		return j.aimAt(*j.only, n), true
 	case j.fault.Kind.Path:
 		return nil, true
 	case t.Components:
 		return j.components(n, turn)
-	case j.fault.Kind.Groups:
-		return w.parted(t.Groups, j.ticket(n), j.fault.Kind, len(t.Groups) == 1), true
 	case t.Rolling || t.Each:
-		all := w.inTurn(j.fault, j.ticket(0))
+		all := w.units(j.fault, j.ticket(0))
 		if turn >= uint64(len(all)) {
 			return nil, false
 		}
-		return [][]nodes.ID{w.holders(all[turn:turn+1], j.fault.Kind.hitsMachines())}, true
+		return j.aimAt(all[turn], n), true
+	case j.fault.Kind.Groups:
+		return w.parted(t, nil, j.ticket(n), j.fault.Kind), true
 	}
 	return [][]nodes.ID{w.resolve(t.Groups[0], j.ticket(n), nil, j.fault.Kind)}, true
+}
+
+// aimAt resolves whom episode n hits when it is the turn of a unit.
+func (j *injector) aimAt(u unit, n uint64) [][]nodes.ID {
+	w, f := j.world, j.fault
+	own := w.within(u, f.Kind)
+	if f.Kind.Groups {
+		return w.parted(&f.Target, own, j.ticket(n), f.Kind)
+	}
+	return [][]nodes.ID{own}
 }
 
 // components resolves which components episode n hits, and so whose they are.

@@ -153,24 +153,31 @@ func (w *World) at(site string, machines []nodes.ID) (there []nodes.ID) {
 
 // parted returns disjoint groups for a fault between groups: a machine belongs
 // to the first group that chooses it. A site's group has its clients in it.
-// With rest, the last group is everybody who is left.
-func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest bool) [][]nodes.ID {
+// A single group is followed by one of everybody who is left. If the target goes through
+// machines or sites, own has those whose turn it is.
+func (w *World) parted(t *Target, own []nodes.ID, draw ticket, kind *FaultKind) [][]nodes.ID {
+	rest, takesTurns := len(t.Groups) == 1, t.Each || t.Rolling
 	taken := make(map[nodes.ID]bool)
-	var groups [][]nodes.ID
+	groups := make([][]nodes.ID, max(2, len(t.Groups)))
 	side := make(map[nodes.ID]int) // the group of a machine, from 1
-	take := func(group []nodes.ID) {
-		groups = append(groups, group)
+	take := func(i int, group []nodes.ID) {
+		groups[i] = group
 		for _, id := range group {
-			taken[id], side[id] = true, len(groups)
+			taken[id], side[id] = true, i+1
 		}
 	}
-	for _, s := range selectors {
-		take(w.tenants(w.resolve(s, draw, taken, kind)))
+	if takesTurns { // first, so that [all, each(db)] leaves somebody for it
+		take(t.Side, w.tenants(own))
+	}
+	for i, s := range t.Groups {
+		if !takesTurns || i != t.Side {
+			take(i, w.tenants(w.resolve(s, draw, taken, kind)))
+		}
 	}
 	if rest {
 		everybody := slices.Concat(w.named(""), w.at("", w.balancers), w.residents(""), w.spares(place{}), w.managed())
 		everybody = w.withTenantsOf(everybody, func(nodes.ID) bool { return true })
-		take(without(everybody, taken))
+		take(1, without(everybody, taken))
 	}
 	w.side(groups, taken)
 	for _, id := range w.balancers {

@@ -14,13 +14,40 @@ import (
 // that "store.leader" is whoever leads then.
 type Target struct {
 	Text    string     // as String prints it
-	Each    bool       // every chosen machine has a schedule of its own
+	Each    bool       // every chosen machine, or every one of the Sites, has a schedule of its own
 	Rolling bool       // episode n hits the n-th chosen machine, until each has had its turn
 	Groups  []Selector // one, except for faults that divide machines into groups
 	Path    string     // instead: the path between sites
 
 	Components bool // its names are those of components of systems, not of machines
+
+	// Side is the one of the Groups that Each or Rolling goes through.
+	Side int
+	// Sites is the argument of each-site(), or nil. Whole sites are hit, whatever it names. So in a decoded
+	// scenario, the group of Side lists these sites.
+	Sites *Selector
 }
+
+// EachMachine tells whether every chosen machine or component has a schedule of its own.
+func (t Target) EachMachine() bool { return t.Each && t.Sites == nil }
+
+// Through returns the target with another argument of its each() or rolling(). For each-site(), the
+// argument must name sites.
+func (t Target) Through(s Selector) Target {
+	t.Groups = slices.Clone(t.Groups)
+	if t.Groups[t.Side] = s; t.Sites != nil {
+		t.Sites = &s
+	}
+	t.Text = t.String()
+	return t
+}
+
+// The functions that make a fault go through its targets one by one.
+const (
+	eachMachine = "each"
+	eachSite    = "each-site"
+	rolling     = "rolling"
+)
 
 // Selector chooses machines: a name, or a choice among those of a name.
 type Selector struct {
@@ -39,19 +66,29 @@ type Leader interface{ Leader() bool }
 // everybody is how a selector without a name is written.
 const everybody = "all"
 
-// ParseTarget reads one selector, or each(selector), or rolling(selector).
+// ParseTarget reads one selector, or each(selector), each-site(selector) or rolling(selector).
 func ParseTarget(text string) (Target, error) {
 	var t Target
 	name, inside, call := strings.Cut(strings.TrimSpace(text), "(")
-	if call && (name == "each" || name == "rolling") {
+	if call && (name == eachMachine || name == eachSite || name == rolling) {
 		closed := false
 		if text, closed = strings.CutSuffix(inside, ")"); !closed {
 			return t, fmt.Errorf("%s(%s: the parenthesis is not closed", name, inside)
 		}
-		t.Each, t.Rolling = name == "each", name == "rolling"
+		t.Each, t.Rolling = name != rolling, name == rolling
+	}
+	ofSites := t.Each && name == eachSite
+	if ofSites && strings.TrimSpace(text) == "" {
+		text = everybody
 	}
 	s, err := ParseSelector(text)
 	t.Groups = []Selector{s}
+	if ofSites {
+		t.Sites = &s
+	}
+	if ofSites && err == nil && !s.Fixed() {
+		err = fmt.Errorf("each-site() needs sites that stay the same, but %.64s changes: name sites, a region or a system", s)
+	}
 	t.Text = t.String()
 	return t, err
 }
@@ -94,12 +131,18 @@ func parseSelector(text string) (Selector, error) {
 			return Selector{}, fmt.Errorf("%s: expected a number of machines, as in random(2) or random(2, A)", text)
 		}
 		return Selector{Name: among(of), Random: n, None: n == 0}, nil
-	case "each", "rolling":
-		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that affects individual machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
+	case eachMachine, eachSite, rolling:
+		return Selector{}, nested(name)
 	case roleLeader, "primary", "master":
 		return Selector{}, mistake.Unknownf(name, "there is no selector function %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
 	}
-	return Selector{}, mistake.Unknown("choice", name, []string{"random", "minority", "majority", "each", "rolling"})
+	return Selector{}, mistake.Unknown("choice", name, []string{"random", "minority", "majority", eachMachine, eachSite, rolling})
+}
+
+// nested is the error for a function that goes through targets, where it is part of another selector.
+func nested(function string) error {
+	return fmt.Errorf("%s() cannot be part of another selector: write it around all that it goes through, as in %[1]s(A+B), "+
+		"and give the other targets a fault of their own", function)
 }
 
 func plainSelector(name string) (Selector, error) {
@@ -170,19 +213,29 @@ func (s Selector) String() string {
 func (t Target) String() string { return t.node().String() }
 
 func (t Target) node() *document.Node {
-	switch {
-	case t.Path != "":
+	if t.Path != "" {
 		return document.NewText(t.Path)
-	case t.Each:
-		return document.NewText("each(" + t.Groups[0].String() + ")")
-	case t.Rolling:
-		return document.NewText("rolling(" + t.Groups[0].String() + ")")
-	case len(t.Groups) == 1:
-		return document.NewText(t.Groups[0].String())
 	}
 	var groups []*document.Node
-	for _, s := range t.Groups {
-		groups = append(groups, document.NewText(s.String()))
+	for i := range t.Groups {
+		groups = append(groups, document.NewText(t.group(i)))
+	}
+	if len(groups) == 1 {
+		return groups[0]
 	}
 	return document.NewList(groups...)
+}
+
+// group prints one of the groups.
+func (t Target) group(i int) string {
+	switch text := t.Groups[i].String(); {
+	case i != t.Side || !t.Each && !t.Rolling:
+		return text
+	case t.Sites != nil:
+		return eachSite + "(" + t.Sites.String() + ")"
+	case t.Each:
+		return eachMachine + "(" + text + ")"
+	default:
+		return rolling + "(" + text + ")"
+	}
 }

@@ -189,7 +189,8 @@ func TestSelectorsPrintAsTheyAreRead(t *testing.T) {
 		s := experiments.Selector{Name: name.Draw(t, "name")}
 		switch rapid.IntRange(0, 2).Draw(t, "form") {
 		case 1:
-			s.Random = rapid.Int64Range(1, 9).Draw(t, "n")
+			s.Random = rapid.Int64Range(0, 9).Draw(t, "n")
+			s.None = s.Random == 0
 		case 2:
 			s.Part = rapid.SampledFrom([]string{"minority", "majority"}).Draw(t, "part")
 		}

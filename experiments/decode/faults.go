@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -40,6 +38,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		if t := &fault.Target; kind.Whole && (t.Each || t.Rolling || slices.ContainsFunc(t.Groups, experiments.Selector.Draws)) {
 			d.Errorf(target, "a %s targets a whole system, and goes through its machines by itself: write only the name of the system", kind.Name)
 		}
+		d.spellOutSites(s, target, &fault.Target)
 		right := d.Read(f, fault.Harm.Params(), "faults."+fault.Name)
 		d.schedule(s, &fault, f)
 		f.Done()
@@ -112,9 +111,9 @@ func (d *decoder) related(fault *experiments.Fault, f *document.Fields, wild boo
 		holds bool
 		needs string
 	}{
-		{"together", t.Each, "a target such as each(db)"},
+		{"together", t.Each, "a target such as each(db) or each-site()"},
 		{"stagger", t.Rolling, "a target such as rolling(web)"},
-		{"follows", !t.Each && !t.Rolling, "a target without each() or rolling()"},
+		{"follows", !t.Each && !t.Rolling, "a target without each(), each-site() or rolling()"},
 		{"follows", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": set the delay with "wait"`},
 		{"wait", follows, `"follows"`},
 		{"chance", follows, `"follows"`},
@@ -143,11 +142,13 @@ func (d *decoder) atMost(n *document.Node, expected, most float64, what string) 
 	}
 }
 
-// schedules returns how many schedules a fault has: one, or one a machine.
+// schedules returns how many schedules a fault has: one, or one for each machine or site.
 func schedules(s *experiments.Scenario, f *experiments.Fault) int64 {
 	switch {
 	case !f.Target.Each:
 		return 1
+	case f.Target.Sites != nil:
+		return int64(len(s.SitesOf(*f.Target.Sites)))
 	case f.Target.Components:
 		_, components := s.Worn(f.Target.Groups[0].Name)
 		return components
@@ -247,129 +248,4 @@ func (d *decoder) recurring(fault *experiments.Fault, f *document.Fields) {
 	if fault.Target.Rolling && every == nil && f.Get("stagger") == nil {
 		d.Errorf(f.Get(fault.Kind.Name), "rolling() goes from machine to machine: say how often with %q", "every")
 	}
-}
-
-// target reads whom a fault hits.
-func (d *decoder) target(s *experiments.Scenario, n *document.Node, fault *experiments.Fault) experiments.Target {
-	kind := fault.Kind
-	_, strikes := fault.Harm.(experiments.Strikes)
-	_, breaks := fault.Harm.(experiments.Breaks)
-	switch {
-	case kind.Path:
-		t := experiments.Target{Text: n.String(), Path: d.String(n)}
-		if known := s.Topology.PathNames(); n.Kind == document.Text && !slices.Contains(known, t.Path) {
-			d.Missing(n, "path", t.Path, known)
-		}
-		return t
-	case kind.Groups:
-		return d.groups(s, n, kind)
-	case n.Kind == document.List && strikes:
-		t := experiments.Target{Groups: []experiments.Selector{d.selector(s, n)}}
-		t.Text = t.String()
-		return t
-	}
-	t := document.Read(d.Reader.Reader, n, aSelector, experiments.ParseTarget)
-	for _, selector := range t.Groups {
-		t.Components = breaks && (!strikes || components(s, selector))
-		if t.Components {
-			d.consists(s, n, selector)
-		} else {
-			d.chooses(s, n, selector)
-		}
-	}
-	return t
-}
-
-const aSelector = "a selector such as A1, store.leader or random(2)"
-
-// selector reads one selector, or a list of them that are meant together. Besides machines,
-// it may name these loads.
-func (d *decoder) selector(s *experiments.Scenario, n *document.Node, loads ...string) experiments.Selector {
-	if n.Kind != document.List {
-		selector := document.Read(d.Reader.Reader, n, aSelector, experiments.ParseSelector)
-		d.chooses(s, n, selector, loads...)
-		return selector
-	}
-	var together experiments.Selector
-	for _, item := range n.Items {
-		one := d.selector(s, item, loads...)
-		together.Any = append(together.Any, one)
-		if item.Kind == document.List {
-			d.Errorf(item, "a group cannot contain a nested list: write its machines in one list")
-		}
-	}
-	switch len(together.Any) {
-	case 0:
-		d.Errorf(n, "the group is empty: name a site, a system or a machine")
-	case 1:
-		return together.Any[0]
-	}
-	return together
-}
-
-// groups reads the groups between which a fault is.
-func (d *decoder) groups(s *experiments.Scenario, n *document.Node, kind *experiments.FaultKind) experiments.Target {
-	items := d.oneOrMore(n)
-	var t experiments.Target
-	for _, item := range items {
-		t.Groups = append(t.Groups, d.selector(s, item, d.named.loads...))
-	}
-	t.Text = t.String()
-	least := kind.Least
-	if kind.Rest {
-		least = 1
-	}
-	switch groups := int64(len(items)); {
-	case groups == 0:
-		d.Errorf(n, "the target is empty: name one or more groups")
-	case groups < least:
-		d.Errorf(n, "%s needs at least %d groups, not %d", kind.Name, least, groups)
-	case kind.Most > 0 && groups > kind.Most:
-		d.Errorf(n, "%s takes at most %d groups, not %d", kind.Name, kind.Most, groups)
-	}
-	d.disjoint(s, items, t.Groups)
-	return t
-}
-
-// disjoint reports a group in which nobody can be left, because an earlier one
-// has them all.
-func (d *decoder) disjoint(s *experiments.Scenario, items []*document.Node, groups []experiments.Selector) {
-	for i, group := range groups {
-		for j, earlier := range groups[:i] {
-			if s.Contains(earlier, group) {
-				d.Errorf(items[i], "no machine is left for group %q: all are in group %q", group, groups[j])
-				break
-			}
-		}
-	}
-}
-
-// chooses reports a name in a selector that nothing bears.
-func (d *decoder) chooses(s *experiments.Scenario, n *document.Node, selector experiments.Selector, loads ...string) {
-	for _, one := range selector.Any {
-		d.chooses(s, n, one, loads...)
-	}
-	system, _, _ := strings.Cut(selector.Name, ".")
-	if !d.sited || len(s.Systems) < len(d.named.systems) || selector.Name == "" || slices.Contains(d.wrong, system) {
-		return // what a system that is wrong would have had is not known
-	}
-	if !s.Knows(selector.Name) && !(selector.Fixed() && slices.Contains(loads, selector.Name)) {
-		e := mistake.Unknown("site, system or machine", selector.Name, s.PlaceNames())
-		if e.Lists || e.Hint == "" && strings.ContainsAny(selector.Name, "0123456789") {
-			e.Hint = "known here: " + words.Some(places(s), 20)
-		}
-		d.ReportError(n, e)
-	}
-}
-
-// places lists what a selector may name, with each row of machines as a range.
-func places(s *experiments.Scenario) (all []string) {
-	for _, name := range s.PlaceNames() {
-		if stem, number := experiments.SplitNumber(name); number > 1 && all != nil && all[len(all)-1] == stem+"1" && s.Knows(stem+"2") {
-			all[len(all)-1] += " to " + name
-		} else {
-			all = append(all, name)
-		}
-	}
-	return all
 }

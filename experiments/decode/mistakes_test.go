@@ -139,7 +139,7 @@ func TestAnErrorLeadsFromTheAuthorsWords(t *testing.T) {
 	for _, c := range [][3]string{
 		{"each(db)", "primary(db)", `mean "db.leader"`},
 		{"each(db)", "leader(db)", `mean "db.leader"`},
-		{"crash: each(db)", "partition: each(db)", "here, write random(1, db)"},
+		{"each(db)", "A+each(db)", "write it around all that it goes through"},
 		{"each(db)", "db.master", `mean "db.leader"`},
 		{"each(db)", "A-1", `mean "A1"`},
 		{"each(db)", "A7", "A, A1 to A2, B, B1, web"},

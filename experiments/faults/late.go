@@ -11,7 +11,7 @@ const lateMessageName = "late-message"
 func lateMessageFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: lateMessageName, Groups: true, Passable: true, OneMessage: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, the senders and the receivers, each a selector or a workload; if you name only one group, all other machines are the receivers",
+		Target:  "a list of two groups, the senders and the receivers, each a selector or a workload; if you name only one group, all other machines are the receivers. " + oneByOne,
 		Labels:  experiments.FaultLabels{Occurrence: "message delay", Target: "delayed links"},
 		Example: "{late-message: [A, B], at: 10s, for: 2s}",
 		Doc: "The next message from the first group to the second is held back, and arrives when the fault ends. Later " +

@@ -54,7 +54,7 @@ func machineFaults() []*experiments.FaultKind {
 			Doc:     "The machine's clock runs too fast or too slow. The error that has built up remains when the fault ends."},
 	}
 	for _, kind := range kinds {
-		kind.Target = "a selector, such as A (all machines at site A), A1 (the first of them), store.leader, random(2), minority or each(store)"
+		kind.Target = "a selector, such as A (all machines at site A), A1 (the first of them), store.leader, random(2), minority, each(store) or each-site()"
 	}
 	return kinds
 }

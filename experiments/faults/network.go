@@ -19,6 +19,9 @@ func All() []*experiments.FaultKind {
 	return append(kinds, componentFault(), monkeyFault())
 }
 
+// oneByOne ends the description of a network fault's target.
+const oneByOne = "One group may be each(db) or each-site(), which gives every machine or site its own schedule"
+
 // partitions returns the shapes of a cut.
 func partitions() []*experiments.FaultKind {
 	shape := func(name string, s network.Shape, least, most int64, example, doc string) *experiments.FaultKind {
@@ -26,7 +29,7 @@ func partitions() []*experiments.FaultKind {
 			Name: name, Doc: doc, Example: example,
 			Labels: experiments.FaultLabels{Occurrence: "partition", Target: "partitioned machines"},
 			Cuts:   s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
-			Target: "a list of groups, each a selector of machines or a workload; if a group is a site, the clients there belong to it",
+			Target: "a list of groups, each a selector of machines or a workload; if a group is a site, the clients there belong to it. " + oneByOne,
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
 	}
@@ -123,7 +126,7 @@ func describe(e network.Effect) string {
 func degrade() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "degrade", Groups: true, Passable: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, its links to all other machines and to workloads that have a site are degraded",
+		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, its links to all other machines and to workloads that have a site are degraded. " + oneByOne,
 		Labels:  experiments.FaultLabels{Occurrence: "degradation", Target: "degraded links"},
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
 		Doc:     "The links between the groups become slow or unreliable, in both directions. The parameters say how. This is a grey failure: the network is degraded without being down.",

@@ -143,6 +143,9 @@ func (l *logger) add(e entry) {
 func (l *logger) fault(i int64) {
 	f, name := &l.x.Faults[i], l.x.FaultName(i)
 	e := entry{at: f.From, text: name + " begins: " + f.Text, kind: f.Name, nodes: slices.Concat(f.Targets...)}
+	if f.takesTurns { // unlike a crash, it has no lines of its own that name the machines
+		e.text += "; this time " + l.x.harm(f)
+	}
 	l.add(e)
 	if f.To != sim.Never {
 		e.at, e.text = f.To, strings.TrimSuffix(name+" ends: "+f.Effect, ": ")

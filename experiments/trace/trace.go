@@ -76,6 +76,7 @@ type Fault struct {
 	params     map[string]string // of its kind, with the defaults
 	components []string          // that it hit; Targets has only their machines
 	wears      bool              // it stands for all failures of components with a lifetime
+	takesTurns bool              // it is a network fault that goes through machines or sites
 	holdsOne   bool              // it holds back a single message; all others pass between its groups
 }
 

@@ -29,7 +29,7 @@ func (s subject) isCrashAvailability() bool {
 
 // failsAndRepairs tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
 func (s subject) failsAndRepairs(kind string) bool {
-	alternates := s.hasFault(kind) && s.fault.Life != nil && s.fault.Mend != nil
+	alternates := s.hasFault(kind) && s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil
 	return s.Args["when"] == "" && alternates
 }
 
@@ -38,7 +38,7 @@ func (s subject) failsAndRepairs(kind string) bool {
 func ofRegister(s subject) form {
 	places := s.System(s.system).Options.Places() // where its machines are
 	n := places.Machines()
-	onePartition := s.hasFault("partition") && s.fault.Lasts && s.fault.Every == nil
+	onePartition := s.hasFault("partition") && s.fault.Lasts && s.fault.Every == nil && !s.fault.Target.Each && !s.fault.Target.Rolling
 	fixedRatePerSite := s.load.Pinned && s.load.Open != nil // Pinned: clients call only machines at their own site
 	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
 	onlyQuorumMatters := n == 1 || places.Coordinators != nil // Coordinators: separate machines that serve the clients
