@@ -21,6 +21,7 @@ type culprit struct {
 	part   modes.Part
 	rank   modes.Rank
 	atOnce int
+	site   string
 	pods   modes.PodLoss
 }
 
@@ -38,7 +39,7 @@ func culpritOf(l *estimate.Line) culprit {
 			c.rank = modes.Leader
 		}
 	case l.Class != nil:
-		c.part, c.rank = l.Class.Part, l.Class.Rank
+		c.part, c.rank, c.site = l.Class.Part, l.Class.Rank, l.Class.Site
 	case ofOneRisk && l.First.Parts == nil && l.First.Sources > 1:
 		c.part, c.atOnce = l.First.Classes[0].Part, 2
 	case ofOneRisk:
@@ -60,7 +61,7 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 	c := culpritOf(lines[0])
 	m := Mode{
 		Risk: r, RiskName: r.Name, Tried: r.Episodes > 0,
-		System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce,
+		System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce, Site: c.site,
 		Sole: lines[0].Class != nil && lines[0].Class.Sole,
 		Pods: string(c.pods.Extent), Deployment: c.pods.Deployment, SinglePoints: singlePoints(lines),
 	}
@@ -120,6 +121,8 @@ func nameModes(all []Mode) {
 	}
 	for i := range all {
 		switch m := &all[i]; {
+		case m.Site != "":
+			m.Name += ": site " + m.Site
 		case count[m.RiskName] == 1, m.System == "" && m.Pods != "":
 		case m.System == "":
 			m.Name += ": the rest"

@@ -119,6 +119,8 @@ type Mode struct {
 	Sole     bool   `json:"sole,omitempty"`     // no other machine of the system has the role
 	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do
 
+	Site string `json:"site,omitempty"` // that a fault with each-site() hits as a whole
+
 	// Pods says what it takes of the pods on shared nodes: "none", "crowded" (more than with an even
 	// spread), or all of a Deployment, which are "gathered" or its "only" one. Otherwise it is empty,
 	// and Deployment is set only for a single pod on a machine of its own.

@@ -140,7 +140,7 @@ func (v yearView) cause(m year.Mode) string {
 	switch {
 	case isFaultFree(m):
 		return v.say("fault-free operation")
-	case m.System == "":
+	case m.System == "" && m.Site == "":
 		return v.say(`the fault "{1}"`, risk)
 	}
 	return v.say(`the fault "{1}" on {2}`, risk, v.target(m))
@@ -167,9 +167,11 @@ func (v yearView) target(m year.Mode) string {
 }
 
 // machinesHit describes the machines of a failure mode by role, such as the leader of "db". It returns ""
-// unless they belong to one system.
+// unless they belong to one system, or are a site of each-site().
 func (v yearView) machinesHit(m year.Mode) string {
 	switch {
+	case m.Site != "":
+		return v.say("site {1}", v.quote(m.Site))
 	case m.System == "":
 		return ""
 	case slices.Contains(v.providers, m.System):

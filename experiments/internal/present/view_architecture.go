@@ -130,10 +130,8 @@ func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
 // singlePointSites returns the sites and regions at which a fault stops nearly all requests.
 func (v yearView) singlePointSites(s *experiments.Scenario) (sites []string) {
 	for _, m := range v.year.Modes {
-		f := s.Fault(m.Cause.Fault)
-		isSiteOutage := f != nil && lastingShare(m) >= judge.StoppingShare && rates.IsPlace(s, f.Target.Text)
-		if isSiteOutage {
-			sites = words.Once(sites, f.Target.Text)
+		if site := siteOf(m, s); site != "" && lastingShare(m) >= judge.StoppingShare {
+			sites = words.Once(sites, site)
 		}
 	}
 	return sites

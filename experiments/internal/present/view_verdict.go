@@ -206,14 +206,22 @@ func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
 	}
 	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each
 	switch {
-	case rates.IsPlace(s, f.Target.Text):
-		return v.say("outages of site {1}", v.quote(f.Target.Text))
+	case siteOf(m, s) != "":
+		return v.say("outages of site {1}", v.quote(siteOf(m, s)))
 	case hitsWholeSystem:
 		return v.say("outages of {1}", v.quote(m.System))
 	case m.System != "":
 		return v.say("crashes of {1}", v.target(m))
 	}
 	return v.cause(m)
+}
+
+// siteOf returns the site or region that the fault of a failure mode hits as a whole, or "".
+func siteOf(m year.Mode, s *experiments.Scenario) string {
+	if f := s.Fault(m.Cause.Fault); f != nil && rates.IsPlace(s, f.Target.Text) {
+		return f.Target.Text
+	}
+	return m.Site
 }
 
 // isOneFault reports whether a failure mode is a single fault, with no overlapping, correlated or

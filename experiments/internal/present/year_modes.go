@@ -25,6 +25,8 @@ func describeMode(m year.Mode) string {
 	switch {
 	case isFaultFree(m):
 		return "the time without any fault"
+	case m.Site != "":
+		return fmt.Sprintf("fault %q on site %q", m.RiskName, m.Site) + pods
 	case m.System == "":
 		return "fault " + strconv.Quote(m.RiskName) + pods
 	case m.Sole:

@@ -20,7 +20,9 @@ type Mode struct {
 // ID tells the mode from all others. It is the same in a table with other rates.
 func (m *Mode) ID() string {
 	id, c := m.Sort.ID(), m.Class
-	if c != nil && len(m.First.Classes) > 1 {
+	if c != nil && c.Site != "" {
+		id += " at " + c.Site
+	} else if c != nil && len(m.First.Classes) > 1 {
 		id += fmt.Sprint(" of ", c.System, ".", c.Role, ".", c.Rank)
 	}
 	if c != nil && c.Cases != nil {

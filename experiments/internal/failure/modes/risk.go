@@ -131,6 +131,7 @@ type Class struct {
 	Part
 	Sole bool // its system has no other machine of that role, not even beyond the targets
 	Rank Rank
+	Site string // that it hits as a whole, if its risk goes through sites
 
 	Hits Part // all at once, if its risk has one fixed target in one system; only for naming it
 

@@ -98,9 +98,13 @@ func (d design) originOf(m year.Mode) origin {
 }
 
 // zonesOf returns the sites of each group of a fault's target, if it consists of whole sites.
+// With each-site(), every site is a group.
 func (d design) zonesOf(f *experiments.Fault) (zones [][]string) {
-	if f == nil || f.Target.Each || f.Target.Rolling {
+	if f == nil || f.Target.EachMachine() || f.Target.Rolling {
 		return nil
+	}
+	if f.Target.Sites != nil {
+		return slices.Collect(slices.Chunk(d.SitesOf(*f.Target.Sites), 1))
 	}
 	for _, group := range f.Target.Groups {
 		if sites := d.sitesOf(group); sites != nil {

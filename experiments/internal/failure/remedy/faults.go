@@ -73,7 +73,7 @@ func (d design) withBalancerRates(changed design) (_ design, err error) {
 func (d design) crashesEachMachine(f experiments.Fault, system string) bool {
 	host := d.hostOf(d.System(system))
 	sharesHost := func(hit string) bool { return d.hostOf(d.System(hit)) == host }
-	isCrashRate := f.Target.Each && f.Life != nil && f.Kind.Downs && f.Kind.Machinewide
+	isCrashRate := f.Target.EachMachine() && f.Life != nil && f.Kind.Downs && f.Kind.Machinewide
 	return isCrashRate && slices.ContainsFunc(d.systemsOf(f.Name), sharesHost)
 }
 
@@ -119,7 +119,7 @@ func (d design) loneTargetOf(f *experiments.Fault) (part string) {
 // is so if they have a failure rate apart from it, or if the system may be a provider.
 func (d design) failsAsAWhole(f *experiments.Fault, p *experiments.Placed) bool {
 	hasOwnRate := slices.ContainsFunc(d.Faults, func(other experiments.Fault) bool {
-		return other.Target.Each && other.Kind == f.Kind && slices.Contains(d.systemsOf(other.Name), p.Name)
+		return other.Target.EachMachine() && other.Kind == f.Kind && slices.Contains(d.systemsOf(other.Name), p.Name)
 	})
 	return isAimedAt(*f, p.Name) && (hasOwnRate || d.mayBeProvider(p))
 }
@@ -138,7 +138,11 @@ func (d design) moreSites(c *cause) []option {
 	if c.symptom != ofZone || len(own) >= wanted || d.Zones != nil || d.hasDistances() {
 		return nil
 	}
-	model := d.Fault(c.faults[0]).Target.Text
+	target := d.Fault(c.faults[0]).Target
+	model := target.Text
+	if target.Sites != nil && target.Sites.Name == "" && target.Sites.Any == nil { // each-site(all) covers the new sites too
+		model = c.modes[0].Site
+	}
 	if !slices.Contains(own, experiments.Site{Name: model, Machines: 1}) {
 		return nil
 	}

@@ -20,7 +20,7 @@ func (d design) loneKindOf(m year.Mode) string {
 	if p == nil || o.symptom != ofMachine || m.Meeting || o.with != "" || isHarmless {
 		return ""
 	}
-	if !d.Fault(o.fault).Target.Each || d.size(p.Name) != 1 || d.isProvider(p) || d.sharesMachines(p) {
+	if !d.Fault(o.fault).Target.EachMachine() || d.size(p.Name) != 1 || d.isProvider(p) || d.sharesMachines(p) {
 		return ""
 	}
 	return p.Kind.Kind

@@ -68,7 +68,7 @@ func (d design) only(c *cause) *experiments.Scenario {
 	for _, f := range d.Faults {
 		isConcerned := slices.Contains(c.faults, f.Name) || c.symptom == ofZone && d.zonesOf(&f) != nil
 		isConcerned = isConcerned || c.dependsOnLayout() && d.mayMovePods(&f)
-		if f.Target.Each && (c.system != "" || c.loneKind != "") && !f.Target.Components {
+		if f.Target.EachMachine() && (c.system != "" || c.loneKind != "") && !f.Target.Components {
 			f.Target = d.within(f.Target, c)
 		}
 		if isConcerned || c.symptom == ofLoad || f.Life == nil && f.Every == nil && f.Follows == "" {
@@ -115,7 +115,7 @@ func withoutRareSurges(loads []experiments.Load) []experiments.Load {
 
 // within narrows a target such as each(all) or each(web+db) to the machines and balancers that a cause is about.
 func (d design) within(target experiments.Target, c *cause) experiments.Target {
-	whole := target.Groups[0]
+	whole := target.Groups[target.Side]
 	var parts []string
 	for i := range d.Systems {
 		p := &d.Systems[i]
@@ -133,8 +133,8 @@ func (d design) within(target experiments.Target, c *cause) experiments.Target {
 			}
 		}
 	}
-	if narrow, err := experiments.ParseTarget("each(" + strings.Join(parts, "+") + ")"); err == nil && parts != nil {
-		return narrow
+	if narrow, err := experiments.ParseSelector(strings.Join(parts, "+")); err == nil {
+		return target.Through(narrow)
 	}
 	return target
 }

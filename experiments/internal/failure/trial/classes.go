@@ -85,7 +85,7 @@ func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
 			parts[turn], reached = c.Part, append(reached, reach(w, r, turn)...)
 		}
 		c.Placements = s.placements(r, reached)
-		c.Drifts = s.drifts && !r.Target.Each && slices.ContainsFunc(r.Target.Groups, s.namesSite)
+		c.Drifts = s.drifts && !r.Target.EachMachine() && slices.ContainsFunc(r.Target.Groups, s.namesSite)
 		// In a random order, the groups that were tried are a fair sample of all.
 		order := sim.NewKey(s.Seed, 0, "year.groups", sim.HashString(r.Name)).At(0, 0)
 		for i := range c.Groups {
@@ -109,11 +109,14 @@ func (s *Stage) namesSite(g experiments.Selector) bool {
 }
 
 func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
+	if r.Target.Sites != nil {
+		return siteClasses(w.Scenario.SitesOf(*r.Target.Sites))
+	}
 	var machines []*nodes.Node
 	each := &modes.Class{Leads: slices.ContainsFunc(r.Target.Groups, namesLeader)}
 	for turn := range r.Sources {
 		each.Groups = append(each.Groups, []int64{turn})
-		hit := reach(w, r, turn)
+		hit := victims(w, r, turn)
 		if one := r.Target.Each || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
 			if n := w.Cluster.Node(hit[0]); s.staged.System(systemOf(n)) != nil && !slices.Contains(machines, n) {
 				machines = append(machines, n)
@@ -133,6 +136,14 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 		s.nameTarget(each, r, w)
 	}
 	return []*modes.Class{each}
+}
+
+// siteClasses has one for each site, because no two are known to be alike.
+func siteClasses(sites []string) (all []*modes.Class) {
+	for turn, site := range sites {
+		all = append(all, &modes.Class{Site: site, Groups: [][]int64{{int64(turn)}}})
+	}
+	return all
 }
 
 // nameTarget notes the machines of one system that a risk always hits together, if it does.
@@ -178,6 +189,15 @@ func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 		all = slices.Concat(w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)...)
 	}
 	return all
+}
+
+// victims is reach, except that a network fault with each() has only the machine whose turn it is.
+// It reaches the other side too, but that does not tell its sources apart.
+func victims(w *experiments.World, r *modes.Risk, turn int64) []nodes.ID {
+	if r.Kind.Groups && r.Target.Each {
+		return w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)[r.Target.Side]
+	}
+	return reach(w, r, turn)
 }
 
 // storesAmong has a bit for the system of each process that is not interchangeable. Systems

@@ -181,7 +181,7 @@ func (w *watch) fromLeader(r *modes.Risk, turn int64) int64 {
 		}
 	}
 	first := slices.IndexFunc(peers, func(t int64) bool {
-		hit := reach(w.world, r, t)
+		hit := victims(w.world, r, t)
 		return len(hit) > 0 && Leads(w.world.Cluster.Node(hit[0]))
 	})
 	return peers[(max(0, first)+slices.Index(peers, turn))%len(peers)]

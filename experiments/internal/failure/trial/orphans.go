@@ -105,6 +105,8 @@ func (c *callers) orphansByTurn(f *experiments.Fault) (all []int64) {
 		most := c.total
 		switch t := &f.Target; {
 		case t.Components:
+		case t.Sites != nil:
+			most = c.orphansOf(f.Kind, experiments.Selector{Name: c.world.Scenario.SitesOf(*t.Sites)[turn]})
 		case (t.Each || t.Rolling) && t.Groups[0].Fixed():
 			most = c.mostOnOneHost(c.targets(f, turn))
 		default:

@@ -49,8 +49,8 @@ func (s *Stage) findRisks() error {
 		switch {
 		case f.Off():
 		case !counts && f.IsAlways(s.Scenario.Window) && f.Kind.Gradual && f.Kind.Downs:
-			return refuse("the fault %q never ends, and its impact comes too late for a trial to observe. Model its effect as a fault with a failure rate, "+
-				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
+			return refuse("the fault %q never ends, and its impact comes too late for a trial to observe. You can approximate it by another model, "+
+				"which keeps the restarts but not the gradual harm before them: {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
 		case !counts && f.IsAlways(s.Scenario.Window):
 			if judge.HarmOutlook(f, 0).Counting {
 				s.remark(caveat.About(caveat.FaultRestarts, f.Name))
@@ -115,7 +115,7 @@ func (s *Stage) checkRisks() error {
 		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
 			return refuse("the fault %q occurs more than %d times before its first occurrence is over; make it shorter or rarer", r.Name, overlapMax)
 		}
-		if r.Target.Each && s.isOfPlaces(r.Target.Groups[0]) {
+		if r.Target.EachMachine() && s.isOfPlaces(r.Target.Groups[r.Target.Side]) {
 			s.remark(caveat.About(caveat.IndependentFailures, r.Name))
 		}
 		if r.LongTail {

@@ -3,6 +3,7 @@ package inquiry
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -88,7 +89,7 @@ func (a *asking) strike(mode *year.Mode) *Play {
 				once = yamledit.With(once, []string{key}, nil)
 			}
 			if f.Target.Each || f.Target.Rolling {
-				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(&f, mode)))
+				once = yamledit.With(once, []string{f.Kind.Name}, a.target(f, mode))
 			}
 			once = yamledit.With(once, []string{"at"}, document.NewText(sim.FormatDuration(riskAt)))
 			tree = yamledit.With(tree, path, yamledit.With(once, []string{"for"}, document.NewText(sim.FormatDuration(riskLength))))
@@ -103,10 +104,40 @@ func (a *asking) strike(mode *year.Mode) *Play {
 	return play
 }
 
+// target returns what stands for each(), each-site() or rolling() when a fault strikes once.
+func (a *asking) target(f experiments.Fault, mode *year.Mode) *document.Node {
+	var chosen string
+	if f.Target.Sites != nil {
+		chosen = a.sites(&f, mode)
+	} else {
+		chosen = a.victims(&f, mode)
+	}
+	among, err := experiments.ParseSelector(chosen)
+	if !f.Kind.Groups || err != nil {
+		return document.NewText(chosen)
+	}
+	// Two machines that are cut off form a group each, so each() stays.
+	f.Target.Each, f.Target.Rolling = true, false
+	f.Target = f.Target.Through(among)
+	return f.Node().Get(f.Kind.Name)
+}
+
+// sites chooses those of a mode among the sites of a fault. Where the mode does not say which, the first will do.
+func (a *asking) sites(f *experiments.Fault, mode *year.Mode) string {
+	all := a.scenario.SitesOf(*f.Target.Sites)
+	switch {
+	case mode.Cause.Twice:
+		return strings.Join(all[:min(2, len(all))], "+")
+	case mode.Site != "" && f.Name == mode.Cause.Fault:
+		return mode.Site
+	}
+	return all[0]
+}
+
 // victims chooses the machines of a mode among the targets of a fault. Where the mode does not
 // say which, the failure of a leader costs most.
 func (a *asking) victims(f *experiments.Fault, mode *year.Mode) string {
-	among, rank := f.Target.Groups[0].String(), modes.Leader
+	among, rank := f.Target.Groups[f.Target.Side].String(), modes.Leader
 	if isPartOfRisk := mode.Name != mode.RiskName && mode.System != ""; isPartOfRisk && f.Name == mode.Cause.Fault {
 		among, rank = mode.Part(), modes.Rank(mode.Rank)
 	}

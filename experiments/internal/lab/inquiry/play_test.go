@@ -35,3 +35,32 @@ measure: {to: 1m}`), nil, registry)
 		}
 	}
 }
+
+func TestAModeOfSitesOrPartitionsIsPlayed(t *testing.T) {
+	for _, test := range []struct {
+		fault, site string
+		twice       bool
+		want        string
+	}{
+		{"crash: each-site()", "b", false, "crash: b"},
+		{"crash: each-site()", "", true, "crash: a+b"},
+		{"partition: each-site(db)", "", true, "partition: each-site(a+b)"},
+		{"one-way: [all, each(db)]", "", true, "each(random(2, db))"},
+	} {
+		registry := systems.Builtin()
+		file, err := decode.File("design", []byte(`
+sites: {a: 1, b: 1, c: 1}
+systems: {db: {kind: register}}
+load: {users: {calls: db, open: 1/s}}
+faults: {cut: {`+test.fault+`, mtbf: 90d, repair: 1h}}
+measure: {to: 1m}`), nil, registry)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a, mode := &asking{registry: registry, file: file, scenario: file.Variants[0]}, year.Mode{Site: test.site}
+		mode.Cause = year.Cause{Fault: "cut", Twice: test.twice}
+		if play := a.strike(&mode); play == nil || !strings.Contains(play.Text, test.want) {
+			t.Errorf("got %+v, want %s", play, test.want)
+		}
+	}
+}

@@ -43,9 +43,9 @@ func terms(selectors []experiments.Selector) (all []experiments.Selector) {
 	return all
 }
 
-// hitsAtOnce tells whether each strike of a fault hits all that a selector names.
+// hitsAtOnce tells whether a strike of a fault hits all that a selector names. Each site of each-site() is such a selector.
 func hitsAtOnce(f experiments.Fault, one experiments.Selector) bool {
-	return one.Fixed() && !f.Target.Each && !f.Target.Rolling
+	return one.Fixed() && !f.Target.EachMachine() && !f.Target.Rolling
 }
 
 // hitsPlace tells whether a selector of a fault means a site or a group of sites as a whole.
