@@ -38,7 +38,7 @@ func (e *failing) CheckTarget(s *experiments.Scenario, name string) error {
 	isService := func(p experiments.Placed) bool { _, is := p.Options.(*options); return is }
 	switch p := s.System(system); {
 	case p != nil && !isService(*p):
-		return fmt.Errorf("system %q is of kind %s, and only services can return errors: use `kill` to make any machine refuse requests", system, p.Kind.Kind)
+		return fmt.Errorf("system %q is of kind %s, and only services can return errors: `kill` works for any kind, but is another model: the process stops, and refuses all requests", system, p.Kind.Kind)
 	case p != nil && (part == "leader" || strings.HasPrefix(part, "balancer")):
 		return fmt.Errorf("%s is not a machine of the service: write %s.1, or %[2]s for all", name, system)
 	case !slices.ContainsFunc(s.Systems, isService):

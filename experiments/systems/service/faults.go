@@ -41,7 +41,7 @@ func deployedService(s *experiments.Scenario, name string) error {
 		return fmt.Errorf("name the service, as in web or web.A: this fault does nothing to other systems")
 	}
 	if o, ok := p.Options.(*options); !ok || !o.deployed() {
-		return fmt.Errorf("system %q is not deployed: this fault needs a service with `deploy` or `autoscale`. To restart other systems, write kill: rolling(%[1]s)", system)
+		return fmt.Errorf("system %q is not deployed: this fault needs a service with `deploy` or `autoscale`. For other systems there is kill: rolling(%[1]s), which is another model: it stops each process without draining it or waiting for the previous one", system)
 	}
 	if strings.HasPrefix(name, system+".balancer") || name == system+".leader" {
 		return fmt.Errorf("%s runs no pod", name)

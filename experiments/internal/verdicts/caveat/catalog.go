@@ -168,7 +168,7 @@ var minor = []entry{
 	{
 		code: IndependentFailures, direction: Optimistic,
 		text:   "In fault {names}, each machine fails independently.",
-		remedy: "For the loss of a whole site, write a fault for each site, without each().",
+		remedy: "For the loss of whole sites, which is another model, write each-site() instead of each().",
 	},
 	{
 		code: LongRepairs, direction: Optimistic,
