@@ -41,7 +41,7 @@ func TestReadableYears(t *testing.T) {
 }
 
 func TestDowntimeOnTheOtherSide(t *testing.T) {
-	if said := saying(yearly(Axis{}, 1, 1e-2, 1e-6)); !strings.Contains(said, "3.7 days 8.8 h 53 min 5.3 min 32 s") {
+	if said := saying(yearly(Axis{}, 1, 1e-2, 1e-6)); !strings.Contains(said, "3.7 d 8.8 h 53 min 5.3 min 32 s") {
 		t.Error(said)
 	}
 }
@@ -50,7 +50,7 @@ func TestUnseenOnlyInTheTable(t *testing.T) {
 	drawn := yearly(Axis{}, 1, 1e-4, 1e-6)
 	listed := drawn
 	listed.UnseenInTable = true
-	for _, ofBounds := range []string{"unobserved failures", "3.7 days"} {
+	for _, ofBounds := range []string{"unobserved failures", "3.7 d"} {
 		if strings.Contains(saying(listed), ofBounds) || !strings.Contains(saying(drawn), ofBounds) {
 			t.Errorf("%q: %s", ofBounds, saying(listed))
 		}
@@ -61,21 +61,16 @@ func TestUnseenOnlyInTheTable(t *testing.T) {
 }
 
 func TestDiscretePointsAreNotJoined(t *testing.T) {
-	style, _, _ := strokes(0)
-	isLine := func(m mark) bool {
-		p, ok := m.(path)
-		return ok && p.stroke == style.colour && len(p.points) > 1 && p.points[len(p.points)-1].x-p.points[0].x > 50
-	}
 	a := yearly(Axis{}, 1, 1e-2, 1e-4)
 	for _, a.Discrete = range []bool{false, true} {
-		if joined := slices.ContainsFunc(a.compose(400).marks, isLine); joined == a.Discrete {
+		if joined := slices.ContainsFunc(paths(a), isLongLine); joined == a.Discrete {
 			t.Errorf("discrete: %t, joined: %t", a.Discrete, joined)
 		}
 	}
 }
 
 func TestOnlyAnInterpolatedCrossingHasALineToTheAxis(t *testing.T) {
-	style, _, _ := strokes(0)
+	style := styleOf(0)
 	isDropLine := func(m mark) bool {
 		p, ok := m.(path)
 		return ok && p.stroke == style.colour && p.width == 0.5 && len(p.points) == 2 && p.points[0].x == p.points[1].x

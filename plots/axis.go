@@ -3,12 +3,11 @@ package plots
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 )
 
 // Axis says what one direction of a figure means.
@@ -18,14 +17,25 @@ type Axis struct {
 	// Low and High are values that the axis reaches at least. It grows to hold
 	// all values and intervals; 0 leaves that end to them.
 	Low, High float64
-	// Goal is a value of a measure that is to be reached: a dashed line. 0 is none.
+	// Range fixes the ends of the axis. What lies beyond them is cut off.
+	Range Range
+	// Goal is a value of a measure that is to be reached: a labelled line. 0 is none.
 	Goal float64
+	// Unavailabilities says that values are the shares that fail, from 0 to 1, and that the axis
+	// names the rest in per cent. That is so on each axis of Nines that has no Percents.
+	Unavailabilities bool
+	// Percents says that the values on an axis of Nines are the shares that it names, from 0 to 100.
+	Percents bool
+	// Edge says what it means that a value has no place on the scale, such as 100 % among Nines.
+	// "" is "no failure observed" there, and elsewhere "none observed".
+	Edge string
 	// Durations says that values are nanoseconds, from 0 to 291 years.
 	Durations bool
 	// Categories are what the values 0, 1, 2 … stand for; nil means that values
 	// are numbers.
 	Categories []string
-	// Names are values that are named, where there is room, in the place of round ones.
+	// Names are values that are named, where there is room, in the place of round ones. They
+	// replace Categories in the picture, but not in the table.
 	Names map[float64]string
 	// Unit is that of the values, where Label lacks it because Names have it. Only tables say it.
 	Unit string
@@ -34,6 +44,31 @@ type Axis struct {
 	// Settings are what the values stand for, such as distributions for their means. Only
 	// tables say them.
 	Settings map[float64]string
+
+	countsNines bool // an axis of Nines names their number, and no percentages
+}
+
+// Range is the values at the lower or left end of an axis, and at its other end. nil leaves an end
+// to the data. From must lie before To, and on the scale.
+type Range struct{ From, To *float64 }
+
+// limits returns the coordinates of the range. They are infinite where it has no end.
+func (a Axis) limits() (from, to float64) {
+	from, to = math.Inf(-1), math.Inf(1)
+	if a.Range.From != nil {
+		from = a.position(*a.Range.From)
+	}
+	if a.Range.To != nil {
+		to = a.position(*a.Range.To)
+	}
+	if !(from < to) {
+		panic(fmt.Sprintf("plots: axis %q has a range from the coordinate %v to %v", a.Label, from, to))
+	}
+	return from, to
+}
+
+func (a Axis) hasUnavailabilities() bool {
+	return a.Unavailabilities || a.Scale == Nines && !a.Percents
 }
 
 // demandMeasure panics if an axis that is to have values has categories.
@@ -48,7 +83,7 @@ type Scale int
 
 const (
 	Linear      Scale = iota
-	Logarithmic       // equal factors have equal lengths; only what is above 0 has a place
+	Logarithmic       // equal factors have equal lengths; 0 stands on the edge
 	// Nines is for unavailabilities, from 0 to 1, and has −log₁₀ of them upwards:
 	// each further nine of availability is as high as the one before.
 	Nines
@@ -57,40 +92,57 @@ const (
 // longest is about what a time.Duration holds, in nanoseconds: 291 years.
 const longest = 9.2e18
 
-// coordinate returns where a value lies, in the axis' own coordinate, which is
-// linear; NaN if there is no such place.
-func (a Axis) coordinate(v float64) float64 {
+// position returns where a value lies, in the axis' own coordinate, which is linear. It is infinite
+// for a value that lies beyond all others, such as 0 among logarithms, and NaN if there is no such place.
+func (a Axis) position(v float64) float64 {
+	if a.Unavailabilities && a.Scale != Nines {
+		v = 100 * (1 - v)
+	} else if a.Scale == Nines && !a.hasUnavailabilities() {
+		v = max(0, 100-v) / 100
+	}
 	switch {
+	case math.IsInf(v, 1) && a.Scale != Nines:
+		return v
 	case !drawable(v), a.Durations && (v < 0 || v > longest):
 		return math.NaN()
 	case a.Scale == Linear:
 		return v
-	case v <= 0, a.Durations && v < 1:
+	case v < 0:
 		return math.NaN()
 	case a.Scale == Nines:
 		return max(0, 0-logarithm(v))
+	case a.Durations && v < 1:
+		return math.Inf(-1)
 	default:
 		return logarithm(v)
 	}
 }
 
+// coordinate is position for the values that lie on the scale, and NaN for all others.
+func (a Axis) coordinate(v float64) float64 {
+	if at := a.position(v); drawable(at) {
+		return at
+	}
+	return math.NaN()
+}
+
 // interval returns the coordinates of an interval's ends.
 func (a Axis) interval(e Estimate) (low, high float64) {
 	switch {
+	case a.hasUnavailabilities():
+		return a.orInfinite(min(1, e.High), -1), a.orInfinite(max(0, e.Low), 1)
+	case a.Scale == Nines:
+		return a.orInfinite(max(0, e.Low), -1), a.orInfinite(e.High, 1)
 	case a.Durations && a.Scale == Linear:
 		return max(0, e.Low), a.orInfinite(max(0, e.High), 1)
-	case a.Scale == Linear:
-		return e.Low, e.High
-	case a.Scale == Nines:
-		return a.orInfinite(e.High, -1), a.orInfinite(e.Low, 1)
 	default:
 		return a.orInfinite(e.Low, -1), a.orInfinite(e.High, 1)
 	}
 }
 
-// orInfinite returns a coordinate; where there is none, it is beyond the axis.
+// orInfinite returns a position; where there is none, it is beyond the axis.
 func (a Axis) orInfinite(v float64, sign int) float64 {
-	if at := a.coordinate(v); drawable(at) {
+	if at := a.position(v); !math.IsNaN(at) {
 		return at
 	}
 	return math.Inf(sign)
@@ -121,30 +173,73 @@ func (a Axis) span(coordinates []float64) (low, high float64) {
 	if low > high {
 		low, high = 0, 1
 	}
-	low, high = a.widened(low, high)
-	room := (high - low) / 8 // an open interval must reach beyond all closed ones
-	if slices.Contains(coordinates, math.Inf(1)) {
-		high += room
-	}
-	if slices.Contains(coordinates, math.Inf(-1)) && a.Scale != Nines {
-		low -= room
-	}
-	return low, high
+	return a.widened(low, high)
 }
 
-// valueSpan is span for a measure: values that are not far from 0 are seen
-// against it.
+// valueSpan is span for a measure. Values that are not far from 0 are seen against it, and high
+// availabilities against 100 %. An end that is near a round value reaches it.
 func (a Axis) valueSpan(coordinates []float64) (low, high float64) {
 	low, high = a.span(coordinates)
-	if a.Scale != Logarithmic && (a.Scale != Nines || a.Goal == 0 || low < 1) { // above 90%, the nines near a goal matter
+	isPercent := a.Unavailabilities && a.Scale != Nines
+	if isPercent && a.Scale == Linear && high >= 50 {
+		low, high = min(low, 100-1e-3), 100
+	}
+	if a.Scale == Linear {
 		low, high = towardsZero(low, high)
+	}
+	const nearby = 0.12 // of the length
+	room := float64(nearby * (high - low))
+	from, to := low-room, high+room
+	if low >= 0 && a.Scale != Logarithmic {
+		from = max(0, from)
+	}
+	if isPercent {
+		to = min(to, a.position(0))
+		high = min(high, to)
+	}
+	_, ticks := a.ticks(from, to, 6)
+	for _, t := range ticks {
+		low, high = min(low, t.value), max(high, t.value)
 	}
 	return low, high
 }
 
-// name returns what the axis is called, with a unit.
+// name returns what the axis is called, with a unit unless its label has that.
 func (a Axis) name(unit string) string {
-	return strings.Trim(a.Label+", "+unit, ", ")
+	_, statesTime := a.statedUnit()
+	if statesTime || (unit == "%" || unit == "nines") && strings.Contains(a.Label, unit) {
+		return a.Label
+	}
+	return withUnit(a.Label, unit)
+}
+
+func withUnit(label, unit string) string { return strings.Trim(label+", "+unit, ", ") }
+
+// title is name as a picture has it.
+func (a Axis) title(unit string) string { return bracketed(a.name(unit)) }
+
+var (
+	trailingUnit = regexp.MustCompile(`, (%|[nµm]?s|min|h|days|years|nines|percentage points|per second|bytes( per second)?|[kMG]B(/s)?)$`)
+	hasHan       = regexp.MustCompile(`\p{Han}`)
+)
+
+// bracketed puts the unit that a label ends with in brackets: "yield, %" becomes "yield (%)", and
+// "loss window (RPO), s" becomes "loss window (RPO, s)".
+func bracketed(label string) string {
+	found := trailingUnit.FindStringSubmatch(label)
+	if found == nil {
+		return label
+	}
+	rest, unit := strings.TrimSuffix(label, found[0]), found[1]
+	switch {
+	case strings.HasSuffix(rest, "）"):
+		return strings.TrimSuffix(rest, "）") + "，" + unit + "）"
+	case hasHan.MatchString(rest):
+		return rest + "（" + unit + "）"
+	case strings.HasSuffix(rest, ")") && strings.Contains(rest, " ("):
+		return strings.TrimSuffix(rest, ")") + ", " + unit + ")"
+	}
+	return rest + " (" + unit + ")"
 }
 
 // ends returns the coordinates that the axis shall reach in any case.
@@ -169,9 +264,9 @@ func towardsZero(low, high float64) (float64, float64) {
 }
 
 // widened returns coordinates between which there is room for several ticks: a
-// whole factor of ten, or, where there is but one value, a fifth of it.
+// factor of three, or, where there is but one value, a fifth of it.
 func (a Axis) widened(low, high float64) (float64, float64) {
-	missing := 1 - (high - low) // on a scale of factors
+	missing := 0.5 - (high - low) // on a scale of factors
 	if a.Scale == Linear {
 		missing = 0
 		if size := max(math.Abs(low), math.Abs(high)); high-low <= 1e-6*size {
@@ -189,105 +284,3 @@ func (a Axis) widened(low, high float64) (float64, float64) {
 	}
 	return low, high
 }
-
-// ticks names round values between two coordinates, about so many steps apart.
-// Durations on a linear axis have a common unit.
-func (a Axis) ticks(low, high float64, steps int) (unit string, ticks []tick) {
-	switch {
-	case a.Categories != nil:
-		for i, name := range a.Categories {
-			ticks = append(ticks, tick{float64(i), name})
-		}
-		return "", ticks
-	case a.Names != nil:
-		for _, v := range slices.Sorted(maps.Keys(a.Names)) {
-			ticks = append(ticks, tick{a.coordinate(v), a.Names[v]})
-		}
-		return "", ticks
-	case a.Scale == Nines:
-		return "", thinned(ninesTicks(low, high), steps)
-	case a.Scale == Logarithmic:
-		return "", thinned(a.logarithmicTicks(low, high), steps)
-	case a.Durations:
-		first := math.Ceil(low) // a tick on a part of a nanosecond would lie before the axis
-		unit, ticks = timeTicks(time.Duration(first), time.Duration(min(high, longest)), int64(steps))
-		for i := range ticks {
-			ticks[i].value += first
-		}
-		return unit, ticks
-	default:
-		return "", valueTicks(low, high, float64(steps))
-	}
-}
-
-// thinned leaves out ticks evenly until no more than steps are left.
-func thinned(ticks []tick, steps int) []tick {
-	stride := (len(ticks) + steps) / (steps + 1)
-	var kept []tick
-	for i := 0; i < len(ticks); i += stride {
-		kept = append(kept, ticks[i])
-	}
-	return kept
-}
-
-// logarithmicTicks names powers of ten, and where those are few their doubles
-// and fivefolds. The values of ticks are coordinates.
-func (a Axis) logarithmicTicks(low, high float64) []tick {
-	bases, name := decades(low, high), exponential
-	if a.Durations {
-		bases, name = durationBases, func(v float64) string { return durationName(v, plain) }
-	}
-	var ticks []tick
-	for _, multiples := range [][]float64{{1}, {1, 2, 5}} {
-		ticks = nil
-		for i, base := range bases {
-			for _, m := range multiples {
-				v := float64(m * base)
-				isCrowded := m > 1 && i+1 < len(bases) && 1.5*v > bases[i+1] // 50 min, 1 h
-				if at := logarithm(v); at >= low && at <= high && !isCrowded {
-					ticks = append(ticks, tick{at, name(v)})
-				}
-			}
-		}
-		if len(ticks) >= 3 {
-			break
-		}
-	}
-	return ticks
-}
-
-// decades returns the powers of ten around two coordinates.
-func decades(low, high float64) (bases []float64) {
-	for n := int(math.Floor(low)); n <= int(math.Ceil(high)); n++ {
-		bases = append(bases, decade(n))
-	}
-	return bases
-}
-
-// durationBases are the durations, in nanoseconds, that people think in.
-var durationBases = []float64{
-	1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, // up to 10 s
-	float64(time.Minute), float64(10 * time.Minute),
-	float64(time.Hour), float64(10 * time.Hour),
-	float64(day), float64(10 * day), float64(100 * day),
-	float64(365 * day), float64(3650 * day), float64(36500 * day),
-}
-
-// durationName prints a duration in the greatest unit that it has a whole of.
-func durationName(nanoseconds float64, number func(float64) string) string {
-	for _, u := range units {
-		if size := float64(u.size); nanoseconds >= size && u.size >= day && (nanoseconds == size || number(nanoseconds/size) == "1") {
-			return "1 " + strings.TrimSuffix(u.name, "s")
-		} else if nanoseconds >= size {
-			return number(nanoseconds/size) + " " + u.name
-		}
-	}
-	return number(nanoseconds) + " ns"
-}
-
-// exponential prints a number; an exponent stands without its plus sign.
-func exponential(v float64) string {
-	return exponents.Replace(readable(v))
-}
-
-var exponents = strings.NewReplacer("e+0", "e", "e+", "e", "e-0", "e−", "e-", "e−", "-", "−")

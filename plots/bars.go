@@ -11,7 +11,7 @@ type Bars struct {
 	Title      string
 	Caption    string // what is shown, and what was run; wrapped
 	Provenance Provenance
-	Axis       Axis // of the values; linear, and always from 0
+	Axis       Axis // of the values; with a Range or another Scale than Linear, they are points without bars
 	Rows       []Row
 	// Names replace the names of Rows in the picture, but not in the table.
 	Names map[string]string
@@ -34,6 +34,9 @@ type Differences struct {
 	Baseline       string // the variant that is subtracted
 	Rows           []Difference
 	Heading        string // of the axis; "" is made of Label and Baseline
+	// Shown replaces the heading in the picture, and Names replace those of Rows. The table keeps both.
+	Shown string
+	Names map[string]string
 }
 
 // Difference is that of one variant. One that is not significant is open, and
@@ -48,7 +51,7 @@ type Difference struct {
 func (b Bars) table() [][]string {
 	rows := [][]string{{"name", "value", "low", "high", "n", "measure"}}
 	for _, r := range b.Rows {
-		rows = append(rows, slices.Concat([]string{r.Name}, r.Value.cells(b.Provenance), []string{b.Axis.heading()}))
+		rows = append(rows, slices.Concat([]string{r.Name}, b.Axis.shown(r.Value).cells(b.Provenance), []string{b.Axis.heading()}))
 	}
 	return rows
 }

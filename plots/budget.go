@@ -30,7 +30,7 @@ type BudgetShare struct {
 }
 
 func (b Budget) compose(width float64) *sheet {
-	p := newPage(b.Title, width)
+	p := newPage(b.Title, b.Provenance, width)
 	bars := func(rows []Row) (all []bar) {
 		for _, r := range rows {
 			all = append(all, Axis{}.bar(cmp.Or(b.Names[r.Name], r.Name), r.Value, b.Provenance))
@@ -47,7 +47,7 @@ func (b Budget) compose(width float64) *sheet {
 	bounds := func(rows []Row) (all []bar) {
 		for _, r := range rows {
 			bound := Axis{}.bar(cmp.Or(b.Names[r.Name], r.Name), exact(min(r.Value.High, b.longestBound())), b.Provenance)
-			bound.words, bound.beyond, bound.isCut = "≤ "+label(r.Value.High), -1, r.Value.High > b.longestBound()
+			bound.words, bound.isBound, bound.isCut = "≤ "+label(r.Value.High), true, r.Value.High > b.longestBound()
 			all = append(all, bound)
 		}
 		return all
@@ -61,7 +61,7 @@ func (b Budget) compose(width float64) *sheet {
 		p.y += panelGap
 		p.lying(Axis{Label: s.Label}, bars(s.Rows), bar{})
 	}
-	return p.close(b.Caption, b.Provenance.String())
+	return p.close(b.Provenance, b.Caption)
 }
 
 // longestBound returns where the bar of a bound is cut off, so that it does not flatten the totals.

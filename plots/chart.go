@@ -7,15 +7,20 @@ import (
 )
 
 // chart is what curves and frontiers have in common while they are laid out:
-// two axes, and a trail of spots for each line.
+// two axes, a legend, and a trail of spots for each line.
 type chart struct {
 	*page
 	provenance Provenance
 	trails     []Trail
 	spots      [][]spot // of each trail
+	key        key
 	frame      frame
-	x, y       scale     // of coordinates
-	shift      []float64 // of each trail to the right, if they stand beside each other
+	x, y       ruler
+	// place returns where two coordinates of the i-th trail are drawn.
+	place func(i int, x, y float64) point
+	// across returns the ends of a line across the frame at a coordinate of y.
+	across func(y float64) []point
+	taken  []box // by words in the frame
 }
 
 // spot is a stop in the coordinates of both axes.
@@ -23,10 +28,13 @@ type spot struct{ x, y reach }
 
 func (s spot) isDrawn() bool { return s.x.isDrawn() && s.y.isDrawn() }
 
-func (s spot) isBound() bool { return s.isDrawn() && (s.x.isBound() || s.y.isBound()) }
+// isOnScale tells whether a line may pass through a spot. An edge is no part of the scale.
+func (s spot) isOnScale() bool { return drawable(s.x.at) && drawable(s.y.at) }
 
-func newChart(title string, width float64, p Provenance, x, y Axis, trails []Trail) chart {
-	c := chart{page: newPage(title, width), provenance: p, trails: trails, shift: make([]float64, len(trails))}
+func newChart(title string, width float64, p Provenance, x, y Axis, trails []Trail, legend Legend) *chart {
+	c := &chart{page: newPage(title, p, width), provenance: p, trails: trails, key: key{Legend: legend}}
+	c.place = func(_ int, x, y float64) point { return point{c.x.place(x), c.y.place(y)} }
+	c.across = func(y float64) []point { return []point{{c.frame.left, c.y.place(y)}, {c.frame.right, c.y.place(y)}} }
 	for _, t := range trails {
 		var spots []spot
 		for _, s := range t.Stops {
@@ -37,61 +45,66 @@ func newChart(title string, width float64, p Provenance, x, y Axis, trails []Tra
 	return c
 }
 
-// axes divides the sheet between the axes and the names at the lines' ends, and
-// draws what the values are read from. It returns what stands below. towards
-// returns the span of the lower axis.
-func (c *chart) axes(x, y Axis, towards func(Axis, []float64) (low, high float64), height float64) (ticks []notch, name string) {
-	var xs, ys []float64
+// coordinates returns all that the axes need room for.
+func (c *chart) coordinates(x Axis) (xs, ys []float64) {
+	from, to := x.limits()
 	for _, s := range slices.Concat(c.spots...) {
-		if s.isDrawn() {
-			xs, ys = append(xs, s.x.at, s.x.low, s.x.high), append(ys, s.y.at, s.y.low, s.y.high)
+		if s.x.isDrawn() {
+			xs = append(xs, s.x.at, s.x.low, s.x.high)
+		}
+		if s.x.at >= from && s.x.at <= to {
+			ys = append(ys, s.y.at, s.y.low, s.y.high)
 		}
 	}
-	xLow, xHigh := towards(x, xs)
-	yLow, yHigh := y.valueSpan(ys)
-	xUnit, across := x.ticks(xLow, xHigh, 7)
-	yUnit, upward := y.ticks(yLow, yHigh, 6)
-	c.paragraph(headed, y.name(yUnit))
-	top := c.page.y + 3
-	c.frame = frame{
-		margin + labelsWidth(upward) + 6, top,
-		c.right() - namesWidth(c.endings()), top + max(height, namesHeight(len(c.spots))) + 2*panelPadding,
+	return xs, ys
+}
+
+// at returns where a spot of the i-th trail is drawn.
+func (c *chart) at(i int, s spot) point { return c.place(i, s.x.at, s.y.at) }
+
+// places returns where some spots of the i-th trail are drawn.
+func (c *chart) places(i int, spots []spot) (points []point) {
+	for _, s := range spots {
+		points = append(points, c.at(i, s))
 	}
-	c.x = scale{xLow, xHigh, c.frame.left + panelPadding, c.frame.right - panelPadding}
-	c.y = scale{yLow, yHigh, c.frame.bottom - panelPadding, c.frame.top + panelPadding}
-	c.rows(c.frame, notches(upward, c.y))
-	return notches(across, c.x), x.name(xUnit)
+	return points
 }
 
-// within returns the place of a coordinate; what is beyond the axis is moved to
-// its end.
-func (s scale) within(v float64) float64 { return s.at(max(s.from, min(s.to, v))) }
+// shows tells whether a spot has a marker's place within both ranges.
+func (c *chart) shows(s spot) bool { return c.x.holds(s.x.at) && c.y.holds(s.y.at) }
 
-// place returns where a spot of the i-th trail is drawn.
-func (c *chart) place(i int, s spot) point {
-	return point{c.x.within(s.x.at) + c.shift[i], c.y.within(s.y.at)}
+// shown returns the spots of the i-th trail that lie within both ranges.
+func (c *chart) shown(i int) []spot {
+	return slices.DeleteFunc(slices.Clone(c.spots[i]), func(s spot) bool { return !c.shows(s) })
 }
 
-// endings returns the rightmost point of each trail, from which its name is not
-// far; one without data ends at the foot.
-func (c *chart) endings() (all []ending) {
-	// Among loose points, a line to a name would look like data.
-	loose := slices.ContainsFunc(c.trails, func(t Trail) bool { return t.Loose })
-	for i, spots := range c.spots {
-		e := ending{name: c.trails[i].Name, at: point{c.frame.right, c.y.low}, isBare: true}
-		for _, s := range spots {
-			if p := c.place(i, s); s.isDrawn() && (e.isBare || p.x >= e.at.x) {
-				e.at, e.isBare = p, false
-			}
-		}
-		e.isApart = loose
-		all = append(all, e)
+// course returns where the i-th trail runs between its values.
+func (c *chart) course(i int) (pieces course) {
+	for _, run := range stretches(c.spots[i], spot.isOnScale) {
+		pieces = append(pieces, c.frame.clip(c.places(i, run))...)
 	}
-	return all
+	return pieces
 }
 
-// remarks count what logarithms have no place for, and say why there are values
-// without an interval.
+// whiskerUp draws the interval of a spot along the upright axis, as far as the range has it.
+func (c *chart) whiskerUp(i int, s spot, style lineStyle, capped float64) {
+	if r := c.y.interval(s.y); s.y.hasInterval() && r.low != r.high && c.x.holds(s.x.at) {
+		c.whisker(style, r, capped, func(v float64) point { return c.place(i, s.x.at, max(c.y.from, min(c.y.to, v))) })
+	}
+}
+
+// marker draws the marker of a spot. It is open if a measure is on an edge, and grows where later
+// markers would hide it.
+func (c *chart) marker(i int, s spot, later []point, isOpen bool) {
+	style, at := styleOf(i), c.at(i, s)
+	if size := beneath(at, later); isOpen {
+		c.add(style.outlined(style.shape, at, size))
+	} else {
+		c.add(style.sized(at, size))
+	}
+}
+
+// remarks count the values that are not drawn, and say why there are values without an interval.
 func (c *chart) remarks() string {
 	hidden := 0
 	var all []Estimate
@@ -99,25 +112,12 @@ func (c *chart) remarks() string {
 		for k, s := range spots {
 			stop := c.trails[i].Stops[k]
 			all = append(all, stop.X, stop.Y)
-			if !s.isDrawn() && drawable(stop.X.Value) && drawable(stop.Y.Value) {
+			if !c.shows(s) && !math.IsNaN(stop.X.Value) && !math.IsNaN(stop.Y.Value) {
 				hidden++
 			}
 		}
 	}
 	return placeless(hidden) + " " + c.provenance.note(all...)
-}
-
-// openings explains the arrows, if an interval is open.
-func (c *chart) openings(x, y Axis) string {
-	for _, s := range slices.Concat(c.spots...) {
-		switch {
-		case s.isDrawn() && s.y.isOpen():
-			return y.openEnds()
-		case s.isDrawn() && s.x.isOpen():
-			return x.openEnds()
-		}
-	}
-	return ""
 }
 
 // placeless says how many values are not drawn, if there are any.
@@ -130,11 +130,3 @@ func placeless(n int) string {
 
 // exact is a value on an axis that is none of a measure.
 func exact(v float64) Estimate { return Estimate{Value: v, Low: math.NaN(), High: math.NaN()} }
-
-// goal draws the goal of the upright axis, if it has one.
-func (c *chart) goal(y Axis) {
-	if y.Goal != 0 {
-		at := c.y.within(y.coordinate(y.Goal))
-		c.add(path{points: []point{{c.frame.left, at}, {c.frame.right, at}}, stroke: ink, width: 0.9, dashes: dashes[1]})
-	}
-}

@@ -58,7 +58,7 @@ func (c course) follows(other course, from, to float64) bool {
 func (p *page) lines(f frame, courses []course) {
 	for i, c := range courses {
 		for _, points := range c {
-			p.add(evenStyle(i).line(points))
+			p.add(styleOf(i).line(points))
 		}
 	}
 	for turn := range int((f.right - f.left) / stripeLength) {
@@ -82,7 +82,7 @@ func (p *page) lines(f frame, courses []course) {
 // Only a steep piece is long enough for more than one.
 func (p *page) stripes(piece []point, together []int, turn int) {
 	stripe := func(points []point, turn int) {
-		p.add(path{points: points, stroke: evenStyle(together[turn%len(together)]).colour, width: stripeWidth})
+		p.add(path{points: points, stroke: styleOf(together[turn%len(together)]).colour, width: stripeWidth})
 	}
 	if piece != nil {
 		stripe(piece, turn)
@@ -137,8 +137,8 @@ func beneath(at point, later []point) (size float64) {
 	size = 1
 	for _, p := range later {
 		if math.Abs(p.x-at.x) < coinciding && math.Abs(p.y-at.y) < coinciding {
-			size += 0.7
+			size += 0.55
 		}
 	}
-	return min(size, 3.1)
+	return min(size, 2.65)
 }

@@ -1,23 +1,27 @@
 package plots
 
 import (
+	"maps"
 	"math"
 	"slices"
 )
 
 // The measures of a curve, in points of its layout.
 const (
-	curveHeight = 170 // of the values, at least
-	markerApart = 9   // the least distance between two markers of a line
-	dodgeMax    = 12  // between two lines in one category, at most
-	nudgeMax    = 5   // between two lines at one value, at most
+	markerApart = 7  // the least distance between two markers of a line
+	dodgeMax    = 12 // between two lines in one category, at most
+	dodgeMin    = 5  // and at least
+	ownTicksMax = 10 // an axis with more values names round ones
 )
 
-// curveDraw is a curve while it is laid out.
+// curveDraw is a curve while it is laid out. Curve and Availability are both drawn by it.
 type curveDraw struct {
 	Curve
-	chart
-	isCrowded bool // shades or markers would hide each other
+	*chart
+	annotations []Annotation // one for each line; their slices may be nil
+	levels      []reach      // of each line that does not depend on X, and missing for the others
+	isDodged    bool         // the lines stand side by side in each category
+	isJoined    bool         // lines and shades connect the points
 }
 
 // trails returns the lines with both of their measures.
@@ -32,203 +36,224 @@ func (c Curve) trails() (all []Trail) {
 	return all
 }
 
-func (c Curve) compose(width float64) *sheet {
-	c.check()
-	d := curveDraw{Curve: c, chart: newChart(c.Title, width, c.Provenance, c.X, c.Y, c.trails())}
-	ticks, name := d.axes(c.X, c.Y, Axis.span, curveHeight)
-	if c.X.Categories != nil && !d.hasRoomFor(ticks) {
-		return c.drawHorizontal(width)
+func (c Curve) compose(width float64) *sheet { return Availability{Curve: c}.compose(width) }
+
+func (a Availability) compose(width float64) *sheet {
+	a.check()
+	a.Legend = a.legend()
+	isDodged := len(a.X.Categories) > 1
+	if len(a.X.Categories) == 1 && len(a.Lines) > 1 {
+		a.Curve = a.linesAsCategories()
 	}
-	d.goal(c.Y)
-	d.dodge()
-	var courses []course
-	for i := range d.spots {
-		d.intervals(i)
-		courses = append(courses, d.course(i))
-	}
-	d.names(d.frame, d.endings(), 1)
-	if c.X.Categories == nil { // categories have no order, and no line joins them
-		d.lines(d.frame, courses)
-		for i := range d.spots {
-			d.towardsBounds(i)
+	d := &curveDraw{Curve: a.Curve, annotations: a.drawn(), isDodged: isDodged, isJoined: a.X.Categories == nil && !a.Discrete}
+	d.chart = newChart(a.Title, width, a.Provenance, a.X, a.Y, a.trails(), a.Legend)
+	xs, ys := d.coordinates(a.X)
+	for i, l := range a.Lines {
+		if d.levels = append(d.levels, missing); l.isLevel() {
+			d.levels[i], d.spots[i], d.chart.trails[i].Stops = d.spots[i][0].y, nil, nil
+			ys, d.annotations[i] = append(ys, d.levels[i].at, d.levels[i].low, d.levels[i].high), Annotation{}
 		}
 	}
-	for i := range d.spots {
-		d.markers(i)
+	d.fillKey()
+	d.x, d.y = a.X.ruler(xs, Axis.span), a.Y.ruler(d.withAnnotations(ys), Axis.valueSpan)
+	sides := d.divide(a.Downtime, frameHeight(width))
+	unit, ticks := d.ticksAcross()
+	if a.X.Categories != nil && !d.hasRoomFor(ticks) {
+		d.lie(ticks)
+		return d.end()
 	}
-	if c.X.Categories == nil {
-		d.foot(d.frame, ticks, name)
-	} else {
-		d.categories(d.frame, ticks, name)
+	d.drawFrame(sides, frameHeight(width))
+	if a.X.Categories != nil {
+		d.dodge()
 	}
+	d.goal()
+	d.drawData()
+	d.drawFoot(unit, ticks)
 	return d.end()
 }
 
-// end writes the caption.
-func (d *curveDraw) end() *sheet {
-	apart := ""
-	if d.isCrowded {
-		apart = "Points with the same x value are drawn side by side."
+// linesAsCategories returns a curve of one category with a category for each line, which needs no legend.
+func (c Curve) linesAsCategories() Curve {
+	lines, names := slices.Clone(c.Lines), maps.Clone(c.Legend.Names)
+	x := Axis{Label: c.Legend.Title, Categories: []string{}}
+	for i, l := range c.Lines {
+		x.Categories, names[l.Name] = append(x.Categories, c.Legend.name(l.Name)), ""
+		if len(l.Points) > 0 {
+			lines[i].Points = []Sample{{float64(i), l.Points[0].Y}}
+		}
 	}
-	return d.close(d.Caption, apart, d.bounds(), d.openings(d.X, d.Y), d.remarks(), d.Provenance.String())
+	c.X, c.Lines, c.Legend.Title, c.Legend.Names = x, lines, "", names
+	return c
+}
+
+// fillKey names the lines, and the other marks that occur.
+func (d *curveDraw) fillKey() {
+	for i, l := range d.Lines {
+		hasData := slices.ContainsFunc(d.spots[i], spot.isDrawn)
+		switch style := styleOf(i); {
+		case d.levels[i].isDrawn():
+			d.key.add(l.Name, lineSample(style, nil))
+		case d.isJoined || !hasData:
+			d.key.addLine(i, l.Name, hasData)
+		default:
+			d.key.add(l.Name, func(p *page, at point) { p.add(style.marker(at)) })
+		}
+	}
+	d.keyAnnotations()
+}
+
+// ticksAcross names the values of X themselves if all of them have room, and otherwise round ones.
+func (d *curveDraw) ticksAcross() (unit string, ticks []tick) {
+	if d.X.Categories != nil || d.X.Names != nil {
+		return d.x.ticks(0)
+	}
+	values, areWhole := make(map[float64]bool), !d.X.Durations
+	for _, l := range d.Lines {
+		for _, s := range l.Points {
+			if at := d.X.coordinate(s.X); drawable(at) && d.x.holds(at) {
+				values[s.X], areWhole = true, areWhole && s.X == math.Trunc(s.X)
+			}
+		}
+	}
+	hasOwnRange := d.X.Range != Range{} // its ends may be far from the values
+	if len(values) <= ownTicksMax && !hasOwnRange && d.X.Scale != Nines {
+		unit, ticks = d.X.ownTicks(slices.Sorted(maps.Keys(values)))
+		if ticks = d.x.withEdges(ticks); len(ticks) >= max(1, len(values)) && d.allFit(ticks, d.x) {
+			return unit, ticks
+		}
+	}
+	return d.fittingTicks(d.x, areWhole && d.X.Scale == Linear)
 }
 
 // hasRoomFor tells whether categories can stand side by side.
-func (d *curveDraw) hasRoomFor(names []notch) bool {
-	slot, lines := (d.frame.right-d.frame.left)/float64(max(1, len(names))), rowLinesMax
+func (d *curveDraw) hasRoomFor(names []tick) bool {
+	slot, lines := (d.x.high-d.x.low)/float64(max(1, len(names))), rowLinesMax
 	if slot < barSlotMin {
 		lines = 1
 	}
-	return fitting(names, slotRoom(slot), lines) && slot >= float64(len(d.spots)*nudgeMax)
+	return fitting(notches(names, d.x.scale), slotRoom(slot), lines) && (!d.isDodged || slot >= float64(len(d.spots)*dodgeMin))
 }
 
-// dodge lets the lines stand beside each other: in a category, and where they are crowded.
+// dodge sets the lines side by side in each category. On an axis of numbers that would falsify them.
 func (d *curveDraw) dodge() {
-	var step float64
-	if d.X.Categories != nil {
-		slot := (d.x.high - d.x.low) / float64(len(d.X.Categories))
-		step = min(dodgeMax, float64(0.8*slot/float64(len(d.spots))))
-	} else if d.isCrowded = d.crowded(); d.isCrowded {
-		step = min(nudgeMax, 2*panelPadding/float64(len(d.spots)-1))
+	slot := (d.x.high - d.x.low) / float64(max(1, len(d.X.Categories)))
+	step := min(dodgeMax, float64(0.8*slot/float64(len(d.spots))))
+	d.place = func(i int, x, y float64) point { return point{d.x.place(x) + d.offset(i, step), d.y.place(y)} }
+}
+
+// offset returns how far the i-th line stands from the middle of a category.
+func (d *curveDraw) offset(i int, step float64) float64 {
+	if !d.isDodged {
+		return 0
 	}
-	for i := range d.shift {
-		d.shift[i] = float64((float64(i) - float64(len(d.spots)-1)/2) * step)
+	return float64((float64(i) - float64(len(d.spots)-1)/2) * step)
+}
+
+// drawData draws all lines, from what may be hidden to what may not.
+func (d *curveDraw) drawData() {
+	isShaded := d.isShaded()
+	var courses []course
+	for i := range d.spots {
+		d.intervals(i, isShaded)
+		courses = append(courses, d.course(i))
+	}
+	for i := range d.spots {
+		d.level(i)
+		d.reference(i)
+		d.allowance(i)
+	}
+	if d.isJoined {
+		d.lines(d.frame, courses)
+	}
+	for i := range d.spots {
+		d.markers(i)
+		d.crossings(i)
 	}
 }
 
-// crowded tells whether the shades of the lines would merge, or a marker hide another.
-func (d *curveDraw) crowded() bool {
+// level draws a line that does not depend on X, with its interval shaded.
+func (d *curveDraw) level(i int) {
+	r := d.levels[i]
+	if r.hasInterval() {
+		low, high := d.across(max(d.y.from, min(d.y.to, r.low))), d.across(max(d.y.from, min(d.y.to, r.high)))
+		d.add(styleOf(i).area([]point{low[0], low[1], high[1], high[0]}))
+	}
+	if d.y.holds(r.at) {
+		d.add(styleOf(i).line(d.across(r.at)))
+	}
+}
+
+// isShadable tells whether a spot has an interval that lies on the scale.
+func (s spot) isShadable() bool { return s.isOnScale() && drawable(s.y.low) && drawable(s.y.high) }
+
+// isShaded tells whether the intervals are shades. They are bars if shades would merge, or if some
+// interval could be no part of a shade: one figure has one notation.
+func (d *curveDraw) isShaded() bool {
 	var ribbons []ribbon
-	var markers []point // of the lines before
 	for i, spots := range d.spots {
-		own := d.places(i, slices.DeleteFunc(slices.Clone(spots), func(s spot) bool { return !s.isDrawn() }))
-		if slices.ContainsFunc(own, func(p point) bool { return beneath(p, markers) > 1 }) {
-			return true
+		needsBar := func(s spot) bool { return s.isDrawn() && s.y.low < s.y.high && !s.isShadable() }
+		isAlone := func(run []spot) bool { return len(run) == 1 }
+		if slices.ContainsFunc(spots, needsBar) || slices.ContainsFunc(stretches(spots, spot.isShadable), isAlone) {
+			return false
 		}
-		ribbons, markers = append(ribbons, d.ribbon(i)), append(markers, own...)
+		ribbons = append(ribbons, d.ribbon(i))
 	}
-	return merge(d.frame, ribbons)
+	return d.isJoined && !merge(d.frame, ribbons)
 }
-
-func (s spot) isBounded() bool { return s.isDrawn() && s.y.hasInterval() && !s.isBound() }
 
 // ribbon returns the edges of the intervals of a line.
 func (d *curveDraw) ribbon(i int) (r ribbon) {
-	for _, run := range stretches(d.spots[i], spot.isBounded) {
+	for _, run := range stretches(d.spots[i], spot.isShadable) {
 		var lower, upper []point
 		for _, s := range run {
-			x := d.place(i, s).x
-			lower, upper = append(lower, point{x, d.y.within(s.y.low)}), append(upper, point{x, d.y.within(s.y.high)})
+			lower, upper = append(lower, d.place(i, s.x.at, s.y.low)), append(upper, d.place(i, s.x.at, s.y.high))
 		}
-		if len(run) > 1 {
-			r.lower, r.upper = append(r.lower, lower), append(r.upper, upper)
-		}
+		r.lower, r.upper = append(r.lower, d.frame.confine(lower)), append(r.upper, d.frame.confine(upper))
 	}
 	return r
 }
 
-// intervals shades what lies between the bounds of a line, or draws them as bars: beside
-// other lines, around a spot without neighbours, and where they are open.
-func (d *curveDraw) intervals(i int) {
-	style, capped, isShaded := evenStyle(i), float64(capWidth), d.X.Categories == nil && !d.isCrowded
+// intervals shades what lies between the bounds of a line, or draws them as bars.
+func (d *curveDraw) intervals(i int, isShaded bool) {
 	if isShaded {
-		d.shade(style, d.ribbon(i))
+		d.shade(styleOf(i), d.ribbon(i))
+		return
 	}
-	if d.isCrowded {
-		capped = narrowCap
-	}
-	whisker := func(s spot, capped float64) {
-		d.whisker(style, s.y, capped, func(v float64) point { return point{d.place(i, s).x, d.y.within(v)} })
-	}
-	for _, run := range stretches(d.spots[i], spot.isBounded) {
-		for _, s := range d.marked(i, run) {
-			if !isShaded || len(run) == 1 || s.y.isOpen() {
-				whisker(s, capped)
-			}
-		}
-	}
-	for _, s := range d.spots[i] {
-		if s.isBound() && s.y.isOpen() {
-			whisker(s, 0)
-		}
+	for _, s := range d.marked(i) {
+		d.whiskerUp(i, s, styleOf(i), narrowCap+0.5)
 	}
 }
 
-// course returns where a line runs between its values.
-func (d *curveDraw) course(i int) (c course) {
-	for _, run := range stretches(d.spots[i], func(s spot) bool { return s.isDrawn() && !s.isBound() }) {
-		c = append(c, d.places(i, run))
-	}
-	return c
-}
-
-// marked returns those of some spots that have room for a marker. A bound always has.
-func (d *curveDraw) marked(i int, spots []spot) (marked []spot) {
+// marked returns the spots of a line that have room for a marker. One that no line reaches always has.
+func (d *curveDraw) marked(i int) (marked []spot) {
 	last := math.Inf(-1)
-	for _, s := range spots {
-		switch x := d.place(i, s).x; {
-		case s.isBound():
-			marked = append(marked, s)
-		case s.isDrawn() && (x-last >= markerApart || d.X.Categories != nil):
+	for k, s := range d.spots[i] {
+		isReached := d.isJoined && k > 0 && s.isOnScale() && d.spots[i][k-1].isOnScale()
+		if x := d.at(i, s).x; s.isDrawn() && (!isReached || x-last >= markerApart) {
 			marked, last = append(marked, s), x
 		}
 	}
 	return marked
 }
 
-// markers draws the markers of a line; that of a bound is its own.
+// markers draws the markers of a line.
 func (d *curveDraw) markers(i int) {
-	for _, s := range d.marked(i, d.spots[i]) {
-		if s.isBound() {
-			d.add(evenStyle(i).pointing(d.place(i, s), 0, s.y.beyond))
-		} else {
-			d.add(evenStyle(i).marker(d.place(i, s)))
+	var later []point
+	for k := i + 1; k < len(d.spots); k++ {
+		later = append(later, d.places(k, d.marked(k))...)
+	}
+	for _, s := range d.marked(i) {
+		if d.shows(s) {
+			d.marker(i, s, later, !drawable(s.y.at))
 		}
 	}
 }
 
-// towardsBounds joins the bounds of a line to its neighbours, by a dotted line:
-// it is no data. A neighbour that lies where the bound points is not joined, because the
-// line would seem to turn back.
-func (d *curveDraw) towardsBounds(i int) {
-	spots := d.spots[i]
-	isPast := func(bound, other spot) bool {
-		return !other.isBound() && float64(bound.y.beyond)*(other.y.at-bound.y.at) > 0
+// end writes the caption.
+func (d *curveDraw) end() *sheet {
+	crossing := ""
+	if slices.ContainsFunc(d.annotations, func(a Annotation) bool { return len(a.Crossings) > 0 }) && d.hasGoal() {
+		crossing = "A ring marks where an estimate reaches the goal."
 	}
-	for k := 1; k < len(spots); k++ {
-		if a, b := spots[k-1], spots[k]; (a.isBound() || b.isBound()) && a.isDrawn() && b.isDrawn() && !isPast(a, b) && !isPast(b, a) {
-			d.add(path{points: d.places(i, spots[k-1:k+1]), stroke: styleOf(i, len(d.spots)).colour, width: 0.6, dashes: dashes[2]})
-		}
-	}
-}
-
-// places returns where some spots of a line are drawn.
-func (d *curveDraw) places(i int, spots []spot) (points []point) {
-	for _, s := range spots {
-		points = append(points, d.place(i, s))
-	}
-	return points
-}
-
-// bounds explains the open triangles. Where they are of different numbers of
-// replications, none is named.
-func (d *curveDraw) bounds() string {
-	var counts []int
-	for i, spots := range d.spots {
-		for k, s := range spots {
-			if s.isBound() {
-				counts = append(counts, d.Provenance.of(d.Lines[i].Points[k].Y).N)
-			}
-		}
-	}
-	switch {
-	case counts == nil:
-		return ""
-	case d.Y.Scale != Nines:
-		return bounding
-	case counts[0] == 0 || slices.Min(counts) != slices.Max(counts):
-		return "Open triangles: no failure in any run. They mark a bound on the probability that a run has a failure."
-	default:
-		return "Open triangles: no failure in " + plural(counts[0], "run") + ". They mark a bound on the probability that a run has a failure."
-	}
+	return d.close(d.Provenance, d.remarks(), d.Caption, crossing)
 }

@@ -1,92 +1,78 @@
 package plots
 
 import (
-	"slices"
+	"math"
 	"strings"
 )
 
-// The measures of a curve whose categories stand one below the other, in points.
+// The measures of categories that stand one below the other, in points.
 const (
-	categoryShare = 0.42 // of the width, for names, at most
-	lineApart     = 8    // between two lines in one category
+	categoryShare = 0.2 // of the width, for names to the left, at most
+	lineApart     = 8   // between two lines in one category
 )
 
-// drawHorizontal draws the categories one below the other, where there is room for any name.
-func (c Curve) drawHorizontal(width float64) *sheet {
-	d := curveDraw{Curve: c, chart: newChart(c.Title, width, c.Provenance, c.X, c.Y, c.trails())}
-	var values []float64
-	for _, s := range slices.Concat(d.spots...) {
-		values = append(values, s.y.at, s.y.low, s.y.high)
+// lie draws the categories one below the other. Short names stand to the left. Long ones stand above
+// their rows, so that the data keep their share of the width.
+func (d *curveDraw) lie(names []tick) {
+	nameWidth := 0.0
+	for _, n := range names {
+		nameWidth = max(nameWidth, named.room(n.label))
 	}
-	low, high := c.Y.valueSpan(values)
-	unit, ticks := c.Y.ticks(low, high, 5)
-	d.paragraph(headed, c.Y.name(unit))
-	d.legend()
-	d.paragraph(ticked, c.X.Label)
-	var names [][]string
-	nameWidth, edges := 0.0, []float64{d.page.y + 2} // of the rows
-	for i, category := range c.X.Categories {
-		names = append(names, rowName(category, float64(categoryShare*width)))
-		for _, line := range names[i] {
-			nameWidth = max(nameWidth, named.room(line))
-		}
-		edges = append(edges, edges[i]+max(float64(float64(len(names[i]))*named.line()), float64(len(d.spots)*lineApart))+rowGap)
+	areAbove := nameWidth > categoryShare*d.width
+	f := frame{left: margin + nameWidth + 6, right: d.right() - margin - d.key.widthBeside(d.width)}
+	if areAbove {
+		f.left = margin
 	}
-	f := frame{margin + nameWidth + 6, edges[0], d.right() - 2*margin, edges[len(names)]}
-	x := scale{low, high, f.left + panelPadding, f.right - panelPadding}
-	d.columns(f, notches(ticks, x))
-	for i, name := range names {
-		d.add(path{points: []point{{margin, edges[i]}, {f.right, edges[i]}}, stroke: grid, width: 0.5})
-		top := (edges[i] + edges[i+1] - float64(float64(len(name))*named.line())) / 2
-		for k, line := range name {
-			d.write(named, line, margin, top+float64(float64(k)*named.line())+named.ascent(), 0)
-		}
+	d.keyAcross(d.key, LegendTop, f.left)
+	d.paragraph(headed, d.X.Label)
+	d.y = d.y.between(f.left+chartPadding, f.right-chartPadding)
+	d.headLying(f)
+	f.top = d.page.y + 2
+
+	var labels []string
+	for _, n := range names {
+		labels = append(labels, n.label)
 	}
-	if c.Y.Goal != 0 {
-		at := x.within(c.Y.coordinate(c.Y.Goal))
-		d.add(path{points: []point{{at, f.top}, {at, f.bottom}}, stroke: ink, width: 0.9, dashes: dashes[1]})
+	height := max(named.line(), 2*d.offset(len(d.spots)-1, lineApart)+lineApart) + rowGap
+	words, middles, bottom := rowsOf(labels, f, areAbove, height)
+	f.bottom = max(bottom, f.top+d.key.heightBeside(d.width))
+	for _, middle := range middles {
+		d.add(path{points: []point{{f.left, middle + height/2}, {f.right, middle + height/2}}, stroke: grid, width: 0.5})
 	}
-	for i := range d.spots {
-		d.across(i, x, edges)
+	d.frame = f
+	d.place = func(i int, x, y float64) point { return point{d.y.place(y), middles[int(x)] + d.offset(i, lineApart)} }
+	d.across = func(y float64) []point { return []point{{d.y.place(y), f.top}, {d.y.place(y), f.bottom}} }
+	unit, ticks := d.fittingTicks(d.y, false)
+	d.columns(f, notches(ticks, d.y.scale))
+	if d.hasGoal() {
+		d.add(goalStyle.line(d.across(d.Y.coordinate(d.Y.Goal))))
 	}
-	d.foot(f, notches(ticks, x), "")
-	return d.end()
+	for _, t := range words {
+		d.haloed(t)
+	}
+	d.drawData()
+	d.foot(f, notches(ticks, d.y.scale), d.y.axis.name(unit))
+	d.breaks(d.y, func(x float64) point { return point{x, f.bottom} })
+	d.keyBeside(d.key, f)
+	d.keyAcross(d.key, LegendBottom, f.left)
 }
 
-// across draws the values of a line in the rows of their categories.
-func (d *curveDraw) across(i int, x scale, edges []float64) {
-	style, shift := evenStyle(i), float64((float64(i)-float64(len(d.spots)-1)/2)*lineApart)
-	for _, s := range d.spots[i] {
-		if !s.isDrawn() {
-			continue
-		}
-		row := int(s.x.at)
-		place := func(v float64) point { return point{x.within(v), (edges[row]+edges[row+1])/2 + shift} }
-		if s.y.hasInterval() {
-			d.whisker(style, s.y, capWidth-1, place)
-		}
-		if s.isBound() {
-			d.add(style.pointing(place(s.y.at), s.y.beyond, 0))
-		} else {
-			d.add(style.marker(place(s.y.at)))
+// headLying labels the edges and the goal above a frame whose values grow to the right, each in a row of its own.
+func (d *curveDraw) headLying(f frame) {
+	label := func(words string, at float64) {
+		words = noted.shorten(words, d.right()-margin)
+		left := max(margin, min(at-noted.width(words)/2, f.right+margin-noted.room(words)))
+		d.write(noted, words, left, d.page.y+noted.ascent(), 0)
+		d.page.y += noted.line()
+	}
+	for _, infinity := range []float64{math.Inf(-1), math.Inf(1)} {
+		if d.hasValueAt(infinity) {
+			label(d.key.name(d.y.edgeWords()), d.y.place(infinity))
 		}
 	}
-}
-
-// legend names the markers of the lines, in as many rows as that takes.
-func (d *curveDraw) legend() {
-	const marker, gap = 12, 8
-	x := float64(margin)
-	for i, l := range d.Lines {
-		name := named.shorten(l.Name, d.right()-margin-marker)
-		if x > margin && x+marker+named.room(name) > d.right() {
-			x, d.page.y = margin, d.page.y+named.line()
-		}
-		d.add(evenStyle(i).marker(point{x + markerRadius + 1, d.page.y + named.line()/2 + 1}))
-		d.write(named, name, x+marker, d.page.y+named.ascent(), 0)
-		x += marker + named.room(name) + gap
+	if d.hasGoal() {
+		label(d.goalWords(), d.y.place(d.Y.coordinate(d.Y.Goal)))
 	}
-	d.page.y += named.line() + 2
 }
 
 // rowName breaks a name into the lines of its row. A word that is too long is broken too,

@@ -2,10 +2,13 @@ package plots
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"nines/sim/golden"
 
 	"pgregory.net/rapid"
 )
@@ -152,35 +155,69 @@ func hostileCurves() map[string]Figure {
 
 func TestReadableCurves(t *testing.T) { assertReadable(t, hostileCurves()) }
 
-// What never failed is an open triangle at its bound, on no line, and the
-// caption says of how many replications; without a bound it is not drawn.
+// What never failed is an open marker on the labelled upper edge, whatever its bound is, and no line leads to it.
 func TestNoFailure(t *testing.T) {
-	open := func(f Figure) (n int) {
-		for _, m := range f.compose(480).marks {
-			if p, ok := m.(path); ok && p.fill == white && p.width > 0 {
-				n++
-			}
+	for _, bound := range []float64{0, 1e-9, 0.26} {
+		c := Curve{Y: availability, Lines: []Line{{"", []Sample{{0, Estimate{Value: 1e-4}}, {1, Estimate{High: bound}}}}}}
+		at, areOpen := markersOf(c)
+		if !slices.Equal(areOpen, []bool{false, true}) || at[1].y >= at[0].y || !strings.Contains(saying(c), "no failure observed") {
+			t.Errorf("with the bound %v, markers are at %v, open %v: %s", bound, at, areOpen, saying(c))
 		}
-		return n
-	}
-	one := func(es ...Estimate) Curve {
-		l := Line{Name: "abd"}
-		for i, e := range es {
-			l.Points = append(l.Points, Sample{float64(i), e})
+		if slices.ContainsFunc(paths(c), isLongLine) {
+			t.Errorf("with the bound %v, a line joins the points", bound)
 		}
-		return Curve{Y: availability, Provenance: Provenance{N: 300}, Lines: []Line{l}}
 	}
-	for _, c := range []struct {
-		figure    Curve
-		triangles int
-		says      string
-	}{
-		{one(Estimate{Value: 0.1}, Estimate{High: 0.01}), 1, "no failure in 300 runs"},
-		{one(Estimate{High: 0.1, N: 30}, Estimate{High: 0.01}), 2, "no failure in any run"},
-		{one(Estimate{Value: 0.1}, Estimate{}), 0, "Values that cannot be shown on these axes: 1."},
+}
+
+// isLongLine tells whether a path is a stroke of the first line that is more than a marker or a cap.
+func isLongLine(p path) bool {
+	return p.stroke == blue && len(p.points) > 1 && p.points[len(p.points)-1].x-p.points[0].x > 50
+}
+
+// A range cuts lines off at the frame, and leaves out the markers beyond it.
+func TestRange(t *testing.T) {
+	c := Curve{Y: Axis{Range: Range{From: new(2.0), To: new(4.0)}}, Lines: []Line{measured("", 0.1, -50, 2, 3, 4, 90)}}
+	assertReadable(t, map[string]Figure{"range": c})
+	at, _ := markersOf(c)
+	if said := saying(c); len(at) != 3 || !strings.HasPrefix(said, "2.0 2.5 3.0 3.5 4.0") || !strings.Contains(said, "on these axes: 2.") {
+		t.Errorf("%d markers: %s", len(at), said)
+	}
+	c.Y.Range = Range{From: new(4.0), To: new(2.0)}
+	golden.Panics(t, `plots: axis "" has a range from the coordinate 4 to 2`, func() { c.compose(480) })
+}
+
+// A label that states a unit of time gets ticks in that unit.
+func TestStatedUnit(t *testing.T) {
+	for label, want := range map[string]string{
+		"timeout": "0.5 1 2 timeout (s)", "timeout (ms)": "500 1000 2000 timeout (ms)", "timeout in milliseconds": "500 1000 2000 timeout in milliseconds",
 	} {
-		if got := saying(c.figure); open(c.figure) != c.triangles || !strings.Contains(got, c.says) {
-			t.Errorf("%d open triangles, want %d with %q: %s", open(c.figure), c.triangles, c.says, got)
+		c := Curve{X: Axis{Label: label, Durations: true}, Lines: []Line{along(measured("", 0, 1, 2, 3), 5e8, 1e9, 2e9)}}
+		if said := saying(c); !strings.HasSuffix(said, want) {
+			t.Errorf("%s: %s", label, said)
+		}
+	}
+}
+
+// A line that does not depend on x crosses the frame, and has no marker that would pass for a value of x.
+func TestLevelLine(t *testing.T) {
+	c := Curve{Lines: []Line{{"", []Sample{{math.NaN(), around(5, 0)}}}, measured("", 0, 1, 9)}}
+	if at, _ := markersOf(c); at != nil || !slices.ContainsFunc(paths(c), isLongLine) || c.table()[1][1] != "" {
+		t.Errorf("markers at %v; table %v", at, c.table())
+	}
+}
+
+// No place of the legend makes words collide, in any kind of figure.
+func TestLegendPlaces(t *testing.T) {
+	for place := LegendTop; place <= LegendNone; place++ {
+		legend := Legend{Place: place, Title: "store:"}
+		curve, categories, frontier, plane, timeline := lengths, faults, patience, tradeoff, goldens[0].figure.(Timeline)
+		curve.Legend, categories.Legend, frontier.Legend, plane.Legend, timeline.Legend = legend, legend, legend, legend, legend
+		figures := map[string]Figure{"curve": curve, "categories": categories, "frontier": frontier, "plane": plane, "timeline": timeline}
+		assertReadable(t, figures)
+		for name, f := range figures {
+			if strings.Contains(saying(f), "store:") == (place == LegendNone) {
+				t.Errorf("%s with the legend at %d says %s", name, place, saying(f))
+			}
 		}
 	}
 }

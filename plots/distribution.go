@@ -22,6 +22,7 @@ type Distribution struct {
 	Tallies    []Tally
 	// UpTo and Beyond name the panels, which are in per cent; "" is the usual name.
 	UpTo, Beyond string
+	Legend       Legend
 }
 
 // Tally counts the values of one variant.

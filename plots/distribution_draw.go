@@ -30,9 +30,9 @@ type share struct {
 
 // Shares are in percent, so that ticks are too.
 var (
-	upTo = share{"at or below (CDF), %", Axis{},
+	upTo = share{"At or below (CDF), %", Axis{},
 		func(above, total int64) float64 { return percent(total-above, total) }, 4, []guide{{"p50", 500}}}
-	beyond = share{"above (complementary CDF), %", Axis{Scale: Logarithmic}, percent, 5, []guide{{"p99", 990}, {"p99.9", 999}}}
+	beyond = share{"Above (complementary CDF), %", Axis{Scale: Logarithmic}, percent, 5, []guide{{"p99", 990}, {"p99.9", 999}}}
 )
 
 func percent(part, total int64) float64 { return float64(100*float64(part)) / float64(total) }
@@ -43,40 +43,43 @@ type distributionDraw struct {
 	*page
 	axis   Axis // of durations
 	x      scale
+	xUnit  string
 	xTicks []tick
+	key    key
 	least  float64 // of the coordinates of all values, shown or not
 }
 
 func (d Distribution) compose(width float64) *sheet {
 	d.check()
-	l := distributionDraw{Distribution: d, page: newPage(d.Title, width), axis: Axis{Scale: Logarithmic, Durations: true}}
+	l := distributionDraw{Distribution: d, page: newPage(d.Title, d.Provenance, width), key: key{Legend: d.Legend}}
+	l.axis = Axis{Label: cmp.Or(d.Label, "duration"), Scale: Logarithmic, Durations: true}
+	for i, t := range d.Tallies {
+		l.key.addLine(i, t.Name, t.total() > 0)
+	}
 	l.columns()
-	l.panel(upTo, d.UpTo)
+	l.keyAcross(l.key, LegendTop, l.x.low-panelPadding)
+	l.keyBeside(l.key, l.panel(upTo, d.UpTo))
 	l.y += panelGap
 	f := l.panel(beyond, d.Beyond)
-	l.foot(f, notches(l.xTicks, l.x), cmp.Or(d.Label, "duration"))
+	l.foot(f, notches(l.xTicks, l.x), l.axis.name(l.xUnit))
+	l.keyAcross(l.key, LegendBottom, f.left)
 	caption := d.Caption
 	if l.least < l.x.from {
 		caption = strings.TrimSpace(caption + " Less than 1 % of the values of a line are left of the axis.")
 	}
-	return l.close(caption, d.Provenance.String())
+	return l.close(d.Provenance, caption)
 }
 
-// columns divides the width between the shares' axes, the panels, and the names
-// at the lines' ends.
+// columns divides the width between the shares' axes, the panels, and a legend beside them.
 func (d *distributionDraw) columns() {
-	names := make([]ending, len(d.Tallies))
-	for i, t := range d.Tallies {
-		names[i] = ending{name: t.Name, isBare: t.total() == 0}
-	}
 	labels := 0.0
 	for _, s := range []share{upTo, beyond} {
 		_, ticks := d.ticks(s)
 		labels = max(labels, labelsWidth(ticks))
 	}
 	low, high := d.axis.span(d.shown())
-	_, d.xTicks = d.axis.ticks(low, high, 6)
-	d.x = scale{low, high, margin + labels + 6 + panelPadding, d.right() - namesWidth(names) - panelPadding}
+	d.xUnit, d.xTicks = d.axis.ticks(low, high, 6)
+	d.x = scale{low, high, margin + labels + 6 + panelPadding, d.right() - d.key.widthBeside(d.width) - panelPadding}
 }
 
 // shown returns the coordinates that the axis of durations shall reach.
@@ -119,25 +122,19 @@ func (d *distributionDraw) ticks(s share) (span [2]float64, ticks []tick) {
 // panel draws what a share is of all lines.
 func (d *distributionDraw) panel(s share, label string) frame {
 	span, ticks := d.ticks(s)
-	d.paragraph(headed, cmp.Or(label, s.label))
+	d.paragraph(headed, bracketed(cmp.Or(label, s.label)))
 	top := d.y + 3
-	d.y = top + max(distributionHeight, namesHeight(len(d.Tallies))) + 2*panelPadding
+	d.y = top + max(distributionHeight, d.key.heightBeside(d.width)) + 2*panelPadding
 	f := frame{d.x.low - panelPadding, top, d.x.high + panelPadding, d.y}
 	y := scale{span[0], span[1], f.bottom - panelPadding, f.top + panelPadding}
 	d.rows(f, notches(ticks, y))
-	var endings []ending
 	courses := make([]course, len(d.Tallies))
 	for i, t := range d.Tallies {
-		e := ending{name: t.Name, at: point{f.right, f.bottom - panelPadding}, isBare: t.total() == 0}
-		if !e.isBare {
-			points := d.outline(s, t, f, y)
-			e.at = points[len(points)-1]
-			courses[i] = course{points}
+		if t.total() > 0 {
+			courses[i] = course{d.outline(s, t, f, y)}
 		}
-		endings = append(endings, e)
 	}
 	d.lines(f, courses)
-	d.names(f, endings, 1)
 	above := math.Inf(-1) // the last name
 	for _, g := range s.guides {
 		if level := y.at(s.axis.coordinate(s.of(1000-g.perMille, 1000))); level >= f.top && level <= f.bottom && level-above >= noted.line() {
@@ -195,7 +192,7 @@ func (d *distributionDraw) guide(g guide, f frame, level float64) {
 	for i, t := range d.Tallies {
 		if t.total() > 0 {
 			x := d.across(Count{Value: t.percentile(g.perMille)}, f)
-			d.add(styleOf(i, len(d.Tallies)).marker(point{x, level}))
+			d.add(styleOf(i).marker(point{x, level}))
 		}
 	}
 }

@@ -7,21 +7,21 @@
 // decided here, once, for all figures:
 //
 //	Title
-//	                 cut
-//	Label    ┌──────┬╌╌╌╌╌╌┬──────────┐
-//	100 ┼────┐      ┊      ┊    ┌─────── ● abd
-//	  0 ┼    └──────────────────┘     └─ ■ one
-//	         └──────┴╌╌╌╌╌╌┴──────────┘
-//	         0      10     30        60
-//	              virtual time, s
-//	Caption: what is shown; replications; method; seed; scenario; hash
+//	            ─●─ abd   ╌■╌ one
+//	     100 ┤ ■╌╌╌╌╌╌╌■╌╌╌╌╌╌╌╌■╌╌╌╌╌╌╌╌■
+//	Label    │ ●───────●────────●
+//	      50 ┤                   ╲───────●
+//	         └─┬───────┬────────┬────────┬─
+//	           0       10       20       40
+//	               Partition length (s)
+//	Caption: caveat; what is shown; replications; method; seed; scenario; hash
 //
 // There is one kind of figure for each question:
 //
 //	Timeline      what happens, second by second, with faults shaded and named
 //	Curve         how a measure depends on what was varied, one line a variant;
 //	              of availability, each nine is as high as the last
-//	Availability  the nines of a year, with downtime, a reference and a goal
+//	Availability  a Curve of the nines of a year, with the downtime that they mean
 //	Heatmap       at which combinations of two settings a goal is met
 //	Frontier      what one measure costs in another, a point for each value
 //	Distribution  how long things take, the rare ones too: CDF and its complement
@@ -33,19 +33,21 @@
 //	Routes        where bytes went: how many stayed, and how many crossed the network
 //	SpaceTime     who said what to whom, and when
 //
-// A line is named where it ends, so that there is no legend that hides data or
-// is cut off; names that would overlap are moved apart. Colours are those of
-// Okabe and Ito, which stay distinct for most colour-blind readers; dashes and
-// markers tell the lines apart in grey. Lines that coincide take turns, in
-// stripes; on a frontier or a plane the later ones are thinner. Intervals whose shades
-// would merge are bars, and one that has no end on the axis is an arrow. A value that is not a number is a gap, never
-// a guess, and no line is smoothed. What has no place on an axis is counted in
-// the caption.
+// A figure must be true without its caption, because papers drop that. A marker stands
+// at its value; only categories are set side by side. A value that has no place on its
+// scale, such as 100 % among nines, is an open marker on a labelled edge beyond all other
+// values, and no line leads to it. A value that is not a number is a gap, never a guess,
+// and no line is smoothed. What a Range cuts off is counted in the caption.
+//
+// The legend stands above the plot, and the data get at least 70 % of the width. Colours
+// are those of Okabe and Ito, which stay distinct for most colour-blind readers; dashes and
+// markers tell the lines apart in grey. Lines that coincide take turns, in stripes, and
+// markers that coincide are nested. Intervals whose shades would merge are bars. A label
+// is given as "yield, %", and drawn as "yield (%)".
 //
 // A figure is careful with what was not shown. Intervals of fewer than six
-// replications are not drawn, and the caption says so. What failed in no run is
-// an open triangle at its bound, not a perfect system. A difference that is not
-// significant has no number.
+// replications are not drawn, and the caption says so. A difference that is not
+// significant has no number. A caption has three lines at most; WriteCaption has all of it.
 //
 // A figure becomes a list of marks first (a sheet), in points from the upper
 // left corner, and then SVG, PNG or PDF. All places are rounded to a hundredth
@@ -66,7 +68,7 @@
 // # Adding a kind of figure
 //
 // It is a file of its own with a struct that has the two methods of Figure; the
-// page, the axes, the frame with its names at the lines' ends, and the theme are
+// page, the axes, the frame, the legend and the theme are
 // shared.
 //
 // # Glossary
@@ -79,6 +81,7 @@
 //   - bucket: a stretch of time that one value speaks for
 //   - estimate: a value with an interval, a lower and an upper bound
 //   - bound: what a value that was never seen is at least, or at most
+//   - edge: the place of such a value, beyond a break in the axis
 //   - nines: −log₁₀ of unavailability; 99.9 % is three
 //   - provenance: where numbers come from: replications, method, seed, scenario
 //   - tidy: a table with one row for each observation

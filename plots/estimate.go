@@ -9,10 +9,9 @@ import (
 
 // Estimate is a value with an interval around it.
 //
-// Where nothing was seen, only a bound is known. Of what never happened, the
-// time between is +Inf, and Low is what it is at least; its share is 0, and
-// High, on an axis of logarithms, what it is at most. That is drawn as an open
-// triangle at the bound, which points to where the value is.
+// Where nothing was seen, the time between events is +Inf, and Low is what it is
+// at least; their share is 0, and High is what it is at most. If the scale has no
+// place for such a value, it is an open marker on the edge of the axis.
 type Estimate struct {
 	Value float64
 	// Low and High bound the interval. There is one if Low ≤ Value ≤ High; it
@@ -62,9 +61,8 @@ func (p Provenance) note(all ...Estimate) string {
 
 // reach is an estimate in the coordinates of an axis.
 type reach struct {
-	at        float64 // NaN where there is nothing to draw
+	at        float64 // NaN where there is nothing to draw, infinite on an edge
 	low, high float64 // NaN if there is no interval, infinite where it has no end
-	beyond    int     // of a bound: the value is above it (1) or below (−1); 0: it is a value
 }
 
 // missing is the reach of what is not there.
@@ -73,22 +71,16 @@ var missing = reach{at: math.NaN(), low: math.NaN(), high: math.NaN()}
 // reach returns where an estimate lies on an axis.
 func (a Axis) reach(e Estimate, p Provenance) reach {
 	r := missing
-	switch r.at = a.coordinate(e.Value); {
-	case e.Value == 0 && a.Scale == Nines:
-		r.at, r.beyond = a.coordinate(e.High), 1
-		r.low, r.high = r.at, math.Inf(1) // a triangle alone would look like a poor value
-	case e.Value == 0 && a.Scale == Logarithmic:
-		r.at, r.beyond = a.coordinate(e.High), -1
-	case math.IsInf(e.Value, 1) && a.Scale != Nines:
-		r.at, r.beyond = a.coordinate(e.Low), 1
-	case e.hasInterval(p):
+	r.at = a.position(e.Value)
+	// A value on an edge says little without its bound, however few the runs are.
+	if isOnEdge := math.IsInf(r.at, 0); e.hasInterval(p) || isOnEdge && e.isBounded() {
 		r.low, r.high = a.interval(e)
 	}
 	return r
 }
 
 // isDrawn tells whether there is anything to draw.
-func (r reach) isDrawn() bool { return drawable(r.at) }
+func (r reach) isDrawn() bool { return !math.IsNaN(r.at) }
 
 // hasInterval tells whether there is an interval to draw.
 func (r reach) hasInterval() bool { return !math.IsNaN(r.low) && !math.IsNaN(r.high) }
@@ -106,12 +98,6 @@ func stretches[T any](all []T, ok func(T) bool) (runs [][]T) {
 	}
 	return runs
 }
-
-// isBound tells whether it is a bound that is drawn.
-func (r reach) isBound() bool { return r.isDrawn() && r.beyond != 0 }
-
-// bounding explains the open triangles.
-const bounding = "Open triangles: only a bound is known; the value lies where they point."
 
 // cells prints the value, its interval and the replications.
 func (e Estimate) cells(p Provenance) []string {
@@ -133,6 +119,12 @@ type Provenance struct {
 	Seed   uint64
 	// Scenario and Hash name what was run, and its bytes.
 	Scenario, Hash string
+	// Subset says which part of a study the figure shows, if not all: "MTTF 30 days". It stands below the
+	// title, and stays if that is left out.
+	Subset string
+	// Caveat is what could overturn the title. It begins the caption, and is never left out where
+	// the title stands.
+	Caveat string
 }
 
 // replicationsMin is the least number of replications that an interval is
@@ -141,7 +133,7 @@ const replicationsMin = 6
 
 // String returns the words of the caption.
 func (p Provenance) String() string {
-	if p == (Provenance{}) {
+	if p == (Provenance{Subset: p.Subset, Caveat: p.Caveat}) {
 		return ""
 	}
 	var parts []string
@@ -159,6 +151,13 @@ func (p Provenance) String() string {
 		parts = append(parts, "hash "+p.Hash)
 	}
 	return strings.Join(parts, "; ") + "."
+}
+
+// brief is String without the details of the method, and without what was run.
+func (p Provenance) brief() string {
+	p.Method, _, _ = strings.Cut(p.Method, ":")
+	p.Scenario, p.Hash = "", ""
+	return p.String()
 }
 
 // tooFew tells whether there are too few replications for intervals. Whoever

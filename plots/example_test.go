@@ -49,8 +49,9 @@ func ExampleWriteSVG() {
 	}
 	// Output:
 	// One outage
-	// yield, %
 	// store
+	// yield (%)
+	// simulated time (s)
 }
 
 // A PNG is as fine as screens that show two dots for one.

@@ -42,6 +42,9 @@ type Style struct {
 	// Dark draws light lines on a dark ground. An SVG without it is both: its
 	// viewer's preference decides.
 	Dark bool
+	// NoTitle and NoCaption leave these out, as a paper wants; WriteCaption has their words.
+	// A title keeps the caveat of its Provenance below the figure.
+	NoTitle, NoCaption bool
 }
 
 // Width is where a figure will stand. Each width is a layout of its own, so
@@ -79,19 +82,32 @@ func (s Style) sheet(f Figure) (*sheet, format) {
 	if !isKnown {
 		panic(fmt.Sprintf("plots: no width %d", s.Width))
 	}
-	return f.compose(format.layout), format
+	sheet := f.compose(format.layout)
+	switch {
+	case s.NoCaption && s.NoTitle:
+		sheet.writeBelow("")
+	case s.NoCaption:
+		sheet.writeBelow(sheet.caption.caveat)
+	}
+	if s.NoTitle {
+		sheet.behead()
+	}
+	return sheet, format
 }
 
 // WriteSVG draws the figure as SVG. The bytes are the same on every machine.
 func (s Style) WriteSVG(w io.Writer, f Figure) error {
 	sheet, format := s.sheet(f)
-	canvas := svgCanvas{vgsvg.New(snap(sheet.width*format.scale), snap(sheet.height*format.scale))}
+	canvas := svgCanvas{vgsvg.New(snap(sheet.width*format.scale), snap((sheet.height-sheet.top)*format.scale))}
 	sheet.paint(canvas, format.scale, s.palette())
 	var drawn bytes.Buffer
 	if _, err := canvas.WriteTo(&drawn); err != nil {
 		return err
 	}
 	head := "<title>" + escaped(sheet.name) + "</title>\n" // for those who cannot see it
+	if whole := sheet.caption.whole(); !s.NoCaption && whole != sheet.caption.short() {
+		head += "<desc>" + escaped(whole) + "</desc>\n"
+	}
 	if !s.Dark {
 		head += darkRules()
 	}
@@ -130,7 +146,7 @@ func portable(svg []byte, head, further string) []byte {
 func (s Style) WritePNG(w io.Writer, f Figure) error {
 	sheet, format := s.sheet(f)
 	// The dots scale it, because this canvas would not scale the widths of lines.
-	width, height, dots := snap(sheet.width), snap(sheet.height), int(float64(format.dots)*format.scale)
+	width, height, dots := snap(sheet.width), snap(sheet.height-sheet.top), int(float64(format.dots)*format.scale)
 	ground := vgimg.UseBackgroundColor(s.palette().of(white)) // up to the last dot, of which the sheet may cover a part
 	canvas := vgimg.NewWith(vgimg.UseWH(width, height), vgimg.UseDPI(dots), ground)
 	sheet.paint(sheet.manyScripts(canvas), 1, s.palette())

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -33,41 +34,72 @@ func labelsWidth(ticks []tick) (width float64) {
 	return width
 }
 
-// rows draws a thin line across the frame for each value that is named, and
-// the left and lower sides. Values come from the lowest place up; one too near
-// to the one below is left out.
-func (p *page) rows(f frame, values []notch) {
-	above := math.Inf(1)
-	p.beside = point{}
+// apart leaves out each value that is too near to the one below. Values come from the lowest place up.
+func apart(values []notch) (kept []notch) {
 	for _, v := range values {
-		if above-v.at < ticked.size {
-			continue
+		if len(kept) == 0 || kept[len(kept)-1].at-v.at >= ticked.size {
+			kept = append(kept, v)
 		}
+	}
+	return kept
+}
+
+// rows draws a thin line across the frame for each value that is named, and
+// the left and lower sides.
+func (p *page) rows(f frame, values []notch) {
+	p.beside = point{}
+	for _, v := range apart(values) {
 		if p.beside.y < v.at {
 			p.beside = point{f.left - 5 - ticked.width(v.name) + ticked.room(v.name), v.at + float64(ticked.size*0.55)}
 		}
-		above = v.at
 		p.add(path{points: []point{{f.left, v.at}, {f.right, v.at}}, stroke: grid, width: 0.5})
 		p.write(ticked, v.name, f.left-5, v.at+float64(ticked.size*0.35), 1)
 	}
 	p.add(path{points: []point{{f.left, f.top}, {f.left, f.bottom}, {f.right, f.bottom}}, stroke: edge, width: 0.7})
 }
 
+// nameBelow returns where the name of a value begins: centred, or so far left that the sheet has room for it.
+func (p *page) nameBelow(v notch) float64 {
+	return min(v.at-ticked.width(v.name)/2, p.width-ticked.room(v.name)-0.01)
+}
+
+// withRoom returns the values whose names have room in one row, from a place on.
+func (p *page) withRoom(values []notch, end float64) (kept []notch) {
+	const gap = 2
+	for _, v := range values {
+		left := p.nameBelow(v)
+		if left >= end && left+ticked.width(v.name) > v.at {
+			kept, end = append(kept, v), left+ticked.room(v.name)+gap
+		}
+	}
+	return kept
+}
+
+// allFit tells whether the ticks of a ruler have room below a frame.
+func (p *page) allFit(ticks []tick, on ruler) bool {
+	return len(p.withRoom(notches(ticks, on.scale), 0)) == len(ticks)
+}
+
+// fittingTicks returns as many round ticks as have room below a frame. With areWhole, none is a fraction.
+func (p *page) fittingTicks(on ruler, areWhole bool) (unit string, ticks []tick) {
+	isFraction := func(t tick) bool { return areWhole && t.value != math.Trunc(t.value) }
+	for steps := 7; ; steps-- {
+		if unit, ticks = on.ticks(steps); steps <= 2 || p.allFit(ticks, on) && !slices.ContainsFunc(ticks, isFraction) {
+			return unit, ticks
+		}
+	}
+}
+
 // foot writes the values below a frame, as many as there is room for, and the
 // name of the axis.
 func (p *page) foot(f frame, values []notch, name string) {
-	end := 0.0 // of the last label, or of one beside the frame that reaches down here
+	end := 0.0 // of a label beside the frame that reaches down here
 	if p.beside.y > f.bottom+4+ticked.ascent()-float64(ticked.size*0.75) {
 		end = p.beside.x
 	}
-	for _, v := range values {
-		half := ticked.width(v.name) / 2
-		if v.at-half < end || v.at-half+ticked.room(v.name) > p.width {
-			continue
-		}
-		end = v.at - half + ticked.room(v.name)
+	for _, v := range p.withRoom(values, end) {
 		p.add(path{points: []point{{v.at, f.bottom}, {v.at, f.bottom + 3}}, stroke: edge, width: 0.7})
-		p.write(ticked, v.name, v.at, f.bottom+4+ticked.ascent(), 0.5)
+		p.write(ticked, v.name, p.nameBelow(v), f.bottom+4+ticked.ascent(), 0)
 	}
 	p.y = f.bottom + 4 + ticked.line()
 	p.axisName(f, name)
@@ -75,70 +107,32 @@ func (p *page) foot(f frame, values []notch, name string) {
 
 // axisName writes the name of the lower axis in the middle, if it has one.
 func (p *page) axisName(f frame, name string) {
-	for _, line := range ticked.wrap(name, float64(0.85*(f.right-f.left))) { // a wider font grows to the right
-		p.write(ticked, line, (f.left+f.right)/2, p.y+ticked.ascent(), 0.5)
-		p.y += ticked.line()
+	for _, line := range named.balanced(bracketed(name), float64(0.85*(f.right-f.left))) { // a wider font grows to the right
+		p.write(named, line, (f.left+f.right)/2, p.y+named.ascent(), 0.5)
+		p.y += named.line()
 	}
 }
 
-// ending is the end of a line, which bears its name.
-type ending struct {
-	name    string
-	at      point
-	isBare  bool // there is no line
-	isApart bool // no line leads to its name
-}
-
-// label is what stands at the end of the line.
-func (e ending) label() string {
-	if e.isBare {
-		return e.name + " (no data)"
+// slots names categories below a frame. Names that have no room there are numbered and listed.
+func (p *page) slots(f frame, names []notch, axis string) {
+	if fitting(names, slotRoom((f.right-f.left)/float64(len(names))), rowLinesMax) {
+		p.categories(f, names, axis)
+		return
 	}
-	return e.name
-}
-
-// namesWidth returns what the names of lines take beside a frame, with the
-// pieces of the lines before them.
-func namesWidth(endings []ending) (width float64) {
-	for _, e := range endings {
-		width = max(width, labelGap+sampleWidth+5+min(labelWidthMax, named.room(e.label())))
+	var list []string
+	for i, n := range names {
+		list, names[i].name = append(list, fmt.Sprintf("(%d) %s", i+1, n.name)), fmt.Sprintf("(%d)", i+1)
 	}
-	return width
-}
-
-// namesHeight returns the least height of a frame beside which n names fit.
-func namesHeight(n int) float64 { return float64(float64(n-1) * named.line()) }
-
-// names writes the name of each line beside its end, with a piece of the line,
-// and leads from the one to the other. Names keep the order of the ends; where
-// those are equal, the order of the lines. n is how many lines the figure's
-// styles are for.
-func (p *page) names(f frame, endings []ending, n int) {
-	want := make([]float64, len(endings))
-	for i, e := range endings {
-		want[i] = e.at.y
-	}
-	// The frame is as high as all names need, but for the half lines at its
-	// ends, for which there is the padding.
-	places := spread(want, named.line(), f.top+panelPadding, f.bottom-panelPadding)
-	left := f.right + labelGap
-	for i, e := range endings {
-		style, at := styleOf(i, n), places[i]
-		if !e.isBare && !e.isApart {
-			// Dotted up to the edge: it is no data.
-			p.add(path{points: []point{e.at, {f.right, e.at.y}}, stroke: style.colour, width: 0.6, dashes: dashes[2]})
-			p.add(path{points: []point{{f.right, e.at.y}, {left, at}}, stroke: style.colour, width: 0.6})
-		}
-		p.add(style.line([]point{{left, at}, {left + sampleWidth, at}}))
-		p.add(style.marker(point{left + sampleWidth/2, at}))
-		room := p.right() - left - sampleWidth - 5 + 0.01 // what arithmetic rounds off
-		p.write(named, named.shorten(e.label(), room), left+sampleWidth+5, at+float64(named.size*0.35), 0)
-	}
+	p.foot(f, names, axis)
+	p.paragraph(ticked, strings.Join(list, "; "))
 }
 
 // categories writes the names of categories below a frame, wrapped. They must be fitting.
 func (p *page) categories(f frame, names []notch, axis string) {
 	room := slotRoom((f.right - f.left) / float64(max(1, len(names))))
+	if len(names) > 1 {
+		room = slotRoom(names[1].at - names[0].at)
+	}
 	height := 0.0
 	for _, n := range names {
 		for i, line := range ticked.wrap(n.name, room) {

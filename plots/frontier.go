@@ -16,6 +16,7 @@ type Frontier struct {
 	X, Y       Axis   // without categories
 	Along      string // what was varied; it heads a column of the table
 	Trails     []Trail
+	Legend     Legend // its Names also replace the words at the points
 }
 
 // Trail is one variant.

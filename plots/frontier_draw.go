@@ -1,32 +1,37 @@
 package plots
 
-import "slices"
-
-// The measures of a frontier, in points of its layout.
-const (
-	frontierHeight = 220
-	barWidth       = 0.8 // of an interval's line: there are two at each point
+import (
+	"math"
+	"slices"
 )
+
+// frontierTaller is how much higher a frontier is than a curve: it has words at its points.
+const frontierTaller = 10
 
 // frontierDraw is a frontier while it is laid out.
 type frontierDraw struct {
 	Frontier
-	chart
+	*chart
 }
 
 func (f Frontier) compose(width float64) *sheet {
 	f.X.demandMeasure()
 	f.Y.demandMeasure()
-	d := frontierDraw{f, newChart(f.Title, width, f.Provenance, f.X, f.Y, f.Trails)}
-	xTicks, xName := d.axes(f.X, f.Y, Axis.valueSpan, frontierHeight)
-	d.columns(d.frame, xTicks)
-	d.goal(f.Y)
+	d := frontierDraw{f, newChart(f.Title, width, f.Provenance, f.X, f.Y, f.Trails, f.Legend)}
+	d.fillKey()
+	xs, ys := d.coordinates(f.X)
+	d.x, d.y = f.X.ruler(xs, Axis.valueSpan), f.Y.ruler(ys, Axis.valueSpan)
+	height := frameHeight(width) + frontierTaller
+	d.drawFrame(d.divide("", height), height)
+	unit, ticks := d.fittingTicks(d.x, false)
+	d.columns(d.frame, notches(ticks, d.x.scale))
+	d.goal()
 	for i := range d.spots {
 		d.bars(i)
 	}
-	words := d.labels()
-	d.halos(words)
-	d.names(d.frame, d.endings(), len(d.spots))
+	for _, t := range d.labels() {
+		d.haloed(t)
+	}
 	for _, loose := range []bool{true, false} { // loose points must not hide those of a line
 		for i, t := range d.Trails {
 			if t.Loose == loose {
@@ -34,84 +39,54 @@ func (f Frontier) compose(width float64) *sheet {
 			}
 		}
 	}
-	for _, t := range words {
-		d.add(t)
+	d.drawFoot(unit, ticks)
+	return d.close(f.Provenance, d.remarks(), f.Caption)
+}
+
+// fillKey names the trails, and the markers on an edge of the lower axis, which has no room for words.
+func (d *frontierDraw) fillKey() {
+	for i, t := range d.Trails {
+		hasData := slices.ContainsFunc(d.spots[i], spot.isDrawn)
+		if style := styleOf(i); hasData && (t.Loose || len(t.Stops) == 1) {
+			d.key.add(t.Name, func(p *page, at point) { p.add(style.marker(at)) })
+		} else {
+			d.key.addLine(i, t.Name, hasData)
+		}
 	}
-	d.foot(d.frame, xTicks, xName)
-	bounds := ""
-	if slices.ContainsFunc(slices.Concat(d.spots...), spot.isBound) {
-		bounds = bounding
+	if slices.ContainsFunc(slices.Concat(d.spots...), func(s spot) bool { return s.isDrawn() && math.IsInf(s.x.at, 0) }) {
+		d.key.add(ruler{axis: d.X}.edgeWords(), func(p *page, at point) { p.add(lineStyle{colour: pale}.hollow(at)) })
 	}
-	return d.close(f.Caption, bounds, d.openings(f.X, f.Y), d.remarks(), f.Provenance.String())
 }
 
 // bars draws the intervals of a trail.
 func (d *frontierDraw) bars(i int) {
-	for _, s := range d.spots[i] {
-		for _, bar := range d.intervals(i, s) {
-			d.add(path{points: bar, stroke: styleOf(i, len(d.spots)).colour, width: barWidth})
-		}
-		style, at := evenStyle(i), d.place(i, s)
-		if s.isDrawn() && s.x.isOpen() {
-			d.whisker(style, s.x, 0, func(v float64) point { return point{d.x.within(v), at.y} })
-		}
-		if s.isDrawn() && s.y.isOpen() {
-			d.whisker(style, s.y, 0, func(v float64) point { return point{at.x, d.y.within(v)} })
+	for _, s := range d.shown(i) {
+		d.whiskerUp(i, s, styleOf(i), 0)
+		if r := d.x.interval(s.x); s.x.hasInterval() && r.low != r.high {
+			d.whisker(styleOf(i), r, 0, func(v float64) point { return point{d.x.within(v), d.y.place(s.y.at)} })
 		}
 	}
-}
-
-// intervals returns the intervals of a stop as lines.
-func (d *frontierDraw) intervals(i int, s spot) (bars [][]point) {
-	if !s.isDrawn() {
-		return nil
-	}
-	at := d.place(i, s)
-	if s.x.hasInterval() {
-		bars = append(bars, []point{{d.x.within(s.x.low), at.y}, {d.x.within(s.x.high), at.y}})
-	}
-	if s.y.hasInterval() {
-		bars = append(bars, []point{{at.x, d.y.within(s.y.low)}, {at.x, d.y.within(s.y.high)}})
-	}
-	return bars
 }
 
 // later returns the places of the markers that are drawn after those of a trail.
 func (d *frontierDraw) later(i int) (places []point) {
 	for k, t := range d.Trails {
-		for _, s := range d.spots[k] {
-			if isLater := k > i && t.Loose == d.Trails[i].Loose || !t.Loose && d.Trails[i].Loose; isLater && s.isDrawn() {
-				places = append(places, d.place(k, s))
-			}
+		if isLater := k > i && t.Loose == d.Trails[i].Loose || !t.Loose && d.Trails[i].Loose; isLater {
+			places = append(places, d.places(k, d.shown(k))...)
 		}
 	}
 	return places
 }
 
-// trail draws a line with its markers. What leads to a bound is dotted: it is no
-// data.
+// trail draws a line with its markers.
 func (d *frontierDraw) trail(i int) {
-	style, spots := styleOf(i, len(d.spots)), d.spots[i]
-	for k := 1; k < len(spots); k++ {
-		a, b := spots[k-1], spots[k]
-		line := style.line([]point{d.place(i, a), d.place(i, b)})
-		if a.isBound() || b.isBound() {
-			line.width, line.dashes = 0.6, dashes[2]
-		}
-		if a.isDrawn() && b.isDrawn() && !d.Trails[i].Loose {
-			d.add(line)
+	for _, piece := range d.course(i) {
+		if !d.Trails[i].Loose {
+			d.add(styleOf(i).line(piece))
 		}
 	}
 	later := d.later(i)
-	for _, s := range spots {
-		if s.isDrawn() && !s.isBound() {
-			d.add(style.sized(d.place(i, s), beneath(d.place(i, s), later)))
-		}
-		if s.isDrawn() && s.x.isBound() {
-			d.add(style.pointing(d.place(i, s), s.x.beyond, 0))
-		}
-		if s.isDrawn() && s.y.isBound() {
-			d.add(style.pointing(d.place(i, s), 0, s.y.beyond))
-		}
+	for _, s := range d.shown(i) {
+		d.marker(i, s, later, !s.isOnScale())
 	}
 }

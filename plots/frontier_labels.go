@@ -1,6 +1,9 @@
 package plots
 
-import "slices"
+import (
+	"math"
+	"slices"
+)
 
 // beside is the style of the words at a point, which have its line's colour.
 var beside = textStyle{9, false, ink}
@@ -28,7 +31,8 @@ func (b box) isCrossed(from, to point) bool {
 // labelling finds places for the words at points.
 type labelling struct {
 	frame  frame
-	taken  []box      // by markers and by words
+	taken  []box      // by words and by markers
+	words  int        // how many of the first of these are words
 	trails [][2]point // which no words cross
 	bars   [][2]point // which they cross where they must
 }
@@ -63,6 +67,31 @@ func (l *labelling) find(at point, words string) (best box, ok bool) {
 	return best, ok
 }
 
+// leastHidden returns the one of some places for words at which they hide the least. Words hide no
+// other words, unless no place avoids that.
+func (l *labelling) leastHidden(corners []point, words string) (best box) {
+	const outside, ofWords, ofMarker, ofTrail = 1e6, 1e3, 4, 2 // costs, against that of an interval
+	least := math.Inf(1)
+	for _, p := range corners {
+		b := box{p.x, p.y, p.x + beside.room(words), p.y + beside.size}
+		cost := float64(ofTrail*crossing(b, l.trails) + crossing(b, l.bars))
+		for i, other := range l.taken {
+			if b.meets(other) && i < l.words {
+				cost += ofWords
+			} else if b.meets(other) {
+				cost += ofMarker
+			}
+		}
+		if b.top < l.frame.top || b.bottom > l.frame.bottom {
+			cost += outside
+		}
+		if cost < least {
+			best, least = b, cost
+		}
+	}
+	return best
+}
+
 // isFree tells whether nothing is where a box would be.
 func (l *labelling) isFree(b box) bool {
 	isInside := b.left > l.frame.left && b.right < l.frame.right && b.top > l.frame.top && b.bottom < l.frame.bottom
@@ -93,50 +122,47 @@ func (d *frontierDraw) labels() (words []text) {
 				continue
 			}
 			k := orders[i][rank]
-			at := d.Trails[i].Stops[k].At
-			if at == "" || !spots[k].isDrawn() {
+			at := d.key.name(d.Trails[i].Stops[k].At)
+			if at == "" || !d.shows(spots[k]) {
 				continue
 			}
-			if b, ok := l.find(d.place(i, spots[k]), at); ok {
+			if b, ok := l.find(d.at(i, spots[k]), at); ok {
 				style := beside
-				style.colour = styleOf(i, len(d.spots)).colour
+				style.colour = styleOf(i).colour
 				l.taken = append(l.taken, b)
-				words = append(words, text{b.left, b.bottom - float64(0.2*style.size), at, style})
+				words = append(words, text{x: b.left, baseline: b.bottom - float64(0.2*style.size), words: at, style: style})
 			}
 		}
 	}
 	return words
 }
 
-// halos lets words be read where the grid and intervals pass below them.
-func (d *frontierDraw) halos(words []text) {
-	for _, t := range words {
-		right, top := t.x+t.style.width(t.words), t.baseline-float64(0.8*t.style.size)
-		d.add(path{points: rectangle(t.x, top, right, t.baseline+float64(0.2*t.style.size)), fill: halo})
-	}
+// haloed writes words so that they can be read where the grid and intervals pass below them.
+func (p *page) haloed(t text) {
+	right, top := t.x+t.style.width(t.words), t.baseline-float64(0.8*t.style.size)
+	p.add(path{points: rectangle(t.x, top, right, t.baseline+float64(0.2*t.style.size)), fill: halo}, t)
 }
 
-// obstacles returns what is drawn already.
-func (d *frontierDraw) obstacles() *labelling {
+// obstacles returns what words in the frame must avoid.
+func (c *chart) obstacles() *labelling {
 	const reach = markerRadius + 1
-	l := &labelling{frame: d.frame}
+	l := &labelling{frame: c.frame, taken: slices.Clone(c.taken), words: len(c.taken)}
 	// In a wider font the values beside the frame grow into it.
-	l.frame.left += max(0, float64((d.frame.left-margin-6)*0.2)-5)
-	for i, e := range d.endings() {
-		if !e.isBare && !e.isApart {
-			l.bars = append(l.bars, [2]point{e.at, {d.frame.right, e.at.y}})
-		}
-		for k, s := range d.spots[i] {
-			if !s.isDrawn() {
-				continue
-			}
-			at := d.place(i, s)
+	l.frame.left += max(0, float64(c.frame.left*0.2)-5)
+	for i := range c.spots {
+		for _, s := range c.shown(i) {
+			at := c.at(i, s)
 			l.taken = append(l.taken, box{at.x - reach, at.y - reach, at.x + reach, at.y + reach})
-			for _, bar := range d.intervals(i, s) {
-				l.bars = append(l.bars, [2]point{bar[0], bar[1]})
+			if s.x.hasInterval() {
+				l.bars = append(l.bars, [2]point{c.place(i, s.x.low, s.y.at), c.place(i, s.x.high, s.y.at)})
 			}
-			if k > 0 && d.spots[i][k-1].isDrawn() && !d.Trails[i].Loose {
-				l.trails = append(l.trails, [2]point{d.place(i, d.spots[i][k-1]), at})
+			if s.y.hasInterval() {
+				l.bars = append(l.bars, [2]point{c.place(i, s.x.at, s.y.low), c.place(i, s.x.at, s.y.high)})
+			}
+		}
+		for _, piece := range c.course(i) {
+			for k := 1; k < len(piece) && !c.trails[i].Loose; k++ {
+				l.trails = append(l.trails, [2]point{piece[k-1], piece[k]})
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -101,48 +102,38 @@ func TestReadableFrontiersProperty(t *testing.T) {
 	})
 }
 
-// triangles are the open triangles of a figure, by where they point.
-func triangles(f Figure) (all []string) {
-	for _, m := range f.compose(480).marks {
-		p, ok := m.(path)
-		if !ok || p.fill != white || len(p.points) != len(shapes[2])+1 {
-			continue
-		}
-		tip, base := p.points[0], point{(p.points[1].x + p.points[2].x) / 2, (p.points[1].y + p.points[2].y) / 2}
-		switch {
-		case tip.x > base.x+1:
-			all = append(all, "right")
-		case tip.x < base.x-1:
-			all = append(all, "left")
-		case tip.y < base.y:
-			all = append(all, "up")
-		default:
-			all = append(all, "down")
+// markersOf returns the middles of the first line's markers in the frame, from left to right, and which are open.
+func markersOf(f Figure) (places []point, areOpen []bool) {
+	for _, p := range paths(f) {
+		if isOpen := p.fill == white && p.stroke == blue; len(p.points) == len(shapes[0])+1 && (isOpen || p.fill == blue) {
+			places, areOpen = append(places, point{p.points[3].x, p.points[0].y}), append(areOpen, isOpen)
 		}
 	}
-	return all
+	return places, areOpen
 }
 
-// What was never seen is an open triangle at what it is at least, or at most,
-// and points to where it is; the caption says so.
-func TestBoundsPointToTheValue(t *testing.T) {
-	never := Estimate{High: 0.01} // a share
-	factors := Axis{Scale: Logarithmic}
-	one := func(x, y Estimate) Frontier {
-		return Frontier{X: factors, Y: factors, Trails: []Trail{{Name: "a", Stops: []Stop{{"1", x, y}, {"2", around(1, 0), around(1, 0)}}}}}
+// What was never seen is an open marker beyond all that was, even if its bound is not.
+func TestUnseenValuesAreOutermost(t *testing.T) {
+	never, forever := Estimate{High: 100}, Estimate{Value: math.Inf(1), Low: 0.01, High: math.Inf(1)}
+	factors, one := Axis{Scale: Logarithmic}, around(1, 0)
+	frontier := func(x, y Estimate) Frontier {
+		return Frontier{X: factors, Y: factors, Trails: []Trail{{Stops: []Stop{{"", x, y}, {"", one, one}}}}}
 	}
-	for _, c := range []struct {
-		figure Figure
-		want   []string
+	curve := func(y Axis, e Estimate) Curve { return Curve{Y: y, Lines: []Line{{"", []Sample{{0, e}, {1, one}}}}} }
+	for name, c := range map[string]struct {
+		figure    Figure
+		right, up float64 // where it lies from the other point
 	}{
-		{one(around(1, 0), atLeast(1)), []string{"up"}}, {one(around(1, 0), never), []string{"down"}},
-		{one(atLeast(1), around(1, 0)), []string{"right"}}, {one(never, around(1, 0)), []string{"left"}},
-		{one(never, atLeast(1)), []string{"left", "up"}}, {one(around(1, 0), Estimate{}), nil},
-		{Curve{Y: factors, Lines: []Line{{"c", []Sample{{0, atLeast(1)}, {1, never}}}}}, []string{"up", "down"}},
-		{Curve{Lines: []Line{{"c", []Sample{{0, atLeast(1)}, {1, never}}}}}, []string{"up"}}, // a plain axis has a 0
+		"up": {frontier(one, forever), 0, 1}, "down": {frontier(one, never), 0, -1},
+		"right": {frontier(forever, one), 1, 0}, "left": {frontier(never, one), -1, 0}, "both": {frontier(never, forever), -1, 1},
+		"curve up": {curve(factors, forever), -1, 1}, "curve down": {curve(factors, never), -1, -1}, "linear": {curve(Axis{}, forever), -1, 1},
 	} {
-		if got := triangles(c.figure); !slices.Equal(got, c.want) || strings.Contains(saying(c.figure), bounding[:20]) != (c.want != nil) {
-			t.Errorf("triangles point %v, want %v: %s", got, c.want, saying(c.figure))
+		at, areOpen := markersOf(c.figure)
+		if !slices.Equal(areOpen, []bool{true, false}) || !strings.Contains(saying(c.figure), "none observed") {
+			t.Fatalf("%s: open markers %v: %s", name, areOpen, saying(c.figure))
+		}
+		if right, up := cmp.Compare(at[0].x, at[1].x), cmp.Compare(at[1].y, at[0].y); float64(right) != c.right || float64(up) != c.up {
+			t.Errorf("%s: the open marker is at %v, the other at %v", name, at[0], at[1])
 		}
 	}
 }

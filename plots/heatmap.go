@@ -19,6 +19,7 @@ type Heatmap struct {
 	Cells   []Cell    // a combination without one is struck out
 	// Legend replaces the names of Classes in the picture, but not in the table.
 	Legend [4]string
+	Note   string // follows the legend, and says what the numbers in the cells are
 }
 
 // Cell is one combination of a Heatmap.
@@ -32,7 +33,7 @@ func (h Heatmap) table() [][]string {
 	rows := [][]string{{"x", "y", "class", "value", "low", "high", "n", "measure", "x_axis", "y_axis"}}
 	for _, c := range h.Cells {
 		where := []string{h.X.Categories[c.X], h.Y.Categories[c.Y], h.Classes[c.Class]}
-		rows = append(rows, slices.Concat(where, c.Value.cells(h.Provenance), []string{h.Measure, h.X.Label, h.Y.Label}))
+		rows = append(rows, slices.Concat(where, c.Value.cells(h.Provenance), []string{h.Measure, cmp.Or(h.X.TableLabel, h.X.Label), cmp.Or(h.Y.TableLabel, h.Y.Label)}))
 	}
 	return rows
 }
@@ -46,18 +47,19 @@ func tile(class int, at point, width, height float64) path {
 }
 
 func (h Heatmap) compose(width float64) *sheet {
-	p := newPage(h.Title, width)
+	p := newPage(h.Title, h.Provenance, width)
 	var entries []keyEntry
 	for class, name := range h.Classes {
 		entries = append(entries, keyEntry{cmp.Or(h.Legend[class], name), func(p *page, at point) { p.add(tile(class, at, keyWidth, 9)) }})
 	}
-	p.key(entries)
-	p.paragraph(headed, h.Y.Label)
+	p.keyAcross(key{Legend{Note: h.Note}, entries}, LegendTop, margin)
+	p.paragraph(headed, bracketed(h.Y.Label))
 	var names [][]string
 	rows, columns := float64(len(h.Y.Categories)), float64(len(h.X.Categories))
-	left, high := 0.0, min(30, curveHeight/rows)
-	for i, name := range h.Y.Categories {
-		names = append(names, rowName(name, float64(categoryShare*width)))
+	left, high := 0.0, min(30, frameHeight(width)/rows)
+	_, upward := h.Y.ticks(0, 0, 0)
+	for i, t := range upward {
+		names = append(names, rowName(t.label, float64(categoryShare*width)))
 		for k, line := range names[i] {
 			left, high = max(left, named.room(line)), max(high, float64(float64(k+1)*named.line()))
 		}
@@ -91,5 +93,5 @@ func (h Heatmap) compose(width float64) *sheet {
 	} else {
 		p.slots(f, notches(ticks, x), h.X.Label)
 	}
-	return p.close(h.Caption, note, h.Provenance.String())
+	return p.close(h.Provenance, note, h.Caption)
 }

@@ -4,29 +4,17 @@ import "math"
 
 // The measures of an interval's ends, in points.
 const (
-	capWidth    = 4   // to each side: beyond the marker
-	narrowCap   = 2   // where intervals stand close together
-	arrowLength = 4.5 // of the head that ends an open interval
-	arrowWidth  = 2.6 // to each side
+	whiskerWidth = 0.9
+	capWidth     = 4   // to each side: beyond the marker
+	narrowCap    = 2   // where intervals stand close together
+	arrowLength  = 4.5 // of the head that ends an open interval
+	arrowWidth   = 2.6 // to each side
 )
-
-// isOpen tells whether an interval has an end for which the axis has no place.
-func (r reach) isOpen() bool {
-	return r.isDrawn() && r.hasInterval() && (math.IsInf(r.low, 0) || math.IsInf(r.high, 0))
-}
-
-// openEnds explains the arrows of open intervals on an axis.
-func (a Axis) openEnds() string {
-	if a.Scale == Nines {
-		return "An arrow is a confidence interval that reaches 100 %."
-	}
-	return "An arrow is a confidence interval that extends beyond the axis."
-}
 
 // whisker draws an interval as a bar, upright or level. An end is a cap, or an arrow's head
 // if it is beyond the axis. place moves what is beyond the axis to its end.
 func (p *page) whisker(style lineStyle, r reach, capped float64, place func(v float64) point) {
-	stroke := func(points ...point) { p.add(path{points: points, stroke: style.colour, width: 1.1}) }
+	stroke := func(points ...point) { p.add(path{points: points, stroke: style.colour, width: whiskerWidth}) }
 	stroke(place(r.low), place(r.high))
 	rising := point{0, -1}
 	if place(math.Inf(1)).x > place(math.Inf(-1)).x {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"image/color"
 	"io"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,7 +23,7 @@ func (s Style) WritePDF(w io.Writer, f Figure) error {
 	sheet, format := s.sheet(f)
 	canvas := &pdfCanvas{}
 	sheet.paint(sheet.manyScripts(canvas), format.scale, s.palette())
-	_, err := w.Write(canvas.document(sheet.name, snap(sheet.width*format.scale), snap(sheet.height*format.scale)))
+	_, err := w.Write(canvas.document(sheet.name, snap(sheet.width*format.scale), snap((sheet.height-sheet.top)*format.scale)))
 	return err
 }
 
@@ -60,6 +61,13 @@ func (c *pdfCanvas) Scale(x, y float64)       { c.op("cm", vg.Length(x), 0, 0, v
 func (c *pdfCanvas) SetLineWidth(w vg.Length) { c.op("w", w) }
 func (c *pdfCanvas) Stroke(p vg.Path)         { c.path(p); c.op("S") }
 func (c *pdfCanvas) Fill(p vg.Path)           { c.path(p); c.op("f") }
+
+func (c *pdfCanvas) Translate(by vg.Point) { c.op("cm", 1, 0, 0, 1, by.X, by.Y) }
+
+func (c *pdfCanvas) Rotate(radians float64) {
+	sin, cos := math.Sincos(radians)
+	c.op("cm", vg.Length(cos), vg.Length(sin), vg.Length(-sin), vg.Length(cos), 0, 0)
+}
 
 func (c *pdfCanvas) SetLineDash(pattern []vg.Length, offset vg.Length) {
 	c.operators.WriteString("[ ")

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 )
 
@@ -21,6 +20,8 @@ type Plane struct {
 	Arrows       []Arrow
 	// Heading names the upright axis, with its unit. The corners have no words then.
 	Heading string
+	// The Names of the Legend also replace Before, During and Yield.
+	Legend Legend
 
 	translate func(string) string // of what a plane writes by itself; nil: it stays English
 }
@@ -63,7 +64,7 @@ func (p Plane) table() [][]string {
 
 // The measures of a plane, in points of its layout.
 const (
-	planeHeight  = 190
+	planeHeight  = 150
 	planePadding = 12  // around the shares, for markers in the corners
 	headLength   = 5.5 // of an arrow's head, and half its width
 )
@@ -72,26 +73,38 @@ const (
 type planeDraw struct {
 	Plane
 	*page
+	key   key
 	frame frame
 	x, y  scale // of shares in percent
 }
 
 func (p Plane) compose(width float64) *sheet {
-	d := planeDraw{Plane: p, page: newPage(p.Title, width)}
-	d.paragraph(headed, cmp.Or(d.Heading, d.say("responses that are not "+d.Wrong+", %")))
+	d := planeDraw{Plane: p, page: newPage(p.Title, p.Provenance, width), key: p.key()}
+	d.keyAcross(d.key, LegendTop, margin)
+	d.paragraph(headed, bracketed(cmp.Or(d.Heading, d.say("Responses that are not "+d.Wrong+", %"))))
 	xTicks := d.axes()
-	d.names(d.frame, d.endings(), len(p.Arrows))
 	for i := range p.Arrows {
 		d.arrow(i)
 	}
 	d.foot(d.frame, notches(xTicks, d.x), "")
 	d.corners("", "available, but "+d.Wrong)
-	d.axisName(d.frame, d.Yield+", %")
-	note := ""
-	if len(p.Arrows) > 0 {
-		note = fmt.Sprintf("Open markers: %s; filled ones: %s.", d.Before, d.During)
+	d.axisName(d.frame, Axis{Label: p.Legend.name(d.Yield)}.name("%"))
+	d.keyBeside(d.key, d.frame)
+	d.keyAcross(d.key, LegendBottom, margin)
+	return d.close(p.Provenance, p.Caption, p.Provenance.note(p.estimates()...))
+}
+
+// key names the arrows, and their open and filled ends.
+func (p Plane) key() key {
+	k := key{Legend: p.Legend}
+	for i, a := range p.Arrows {
+		k.addLine(i, a.Name, a.During.isDrawn())
 	}
-	return d.close(p.Caption, note, p.Provenance.note(p.estimates()...), p.Provenance.String())
+	if grey := (lineStyle{colour: pale, shape: shapes[0]}); len(p.Arrows) > 0 {
+		k.add(p.Before, func(p *page, at point) { p.add(grey.hollow(at)) })
+		k.add(p.During, func(p *page, at point) { p.add(grey.marker(at)) })
+	}
+	return k
 }
 
 // say returns words of the plane's own in its language.
@@ -105,10 +118,10 @@ func (p Plane) say(english string) string {
 // axes lays out and draws the frame.
 func (d *planeDraw) axes() []tick {
 	ticks := valueTicks(0, 100, 5)
-	d.frame = frame{left: margin + labelsWidth(ticks) + 6, right: d.right() - namesWidth(d.endings())}
+	d.frame = frame{left: margin + labelsWidth(ticks) + 6, right: d.right() - d.key.widthBeside(d.width)}
 	d.corners("not available", "available, and not "+d.Wrong)
 	d.frame.top = d.page.y + 3
-	d.frame.bottom = d.frame.top + max(planeHeight, namesHeight(len(d.Arrows))) + 2*planePadding
+	d.frame.bottom = d.frame.top + max(planeHeight, d.key.heightBeside(d.width)) + 2*planePadding
 	d.x = scale{0, 100, d.frame.left + planePadding, d.frame.right - planePadding}
 	d.y = scale{0, 100, d.frame.bottom - planePadding, d.frame.top + planePadding}
 	d.rows(d.frame, notches(ticks, d.y))
@@ -143,21 +156,9 @@ func (d *planeDraw) place(yield, consistency float64) point {
 
 func (d *planeDraw) at(p Position) point { return d.place(p.Yield.Value, p.Consistency.Value) }
 
-// endings returns where the arrows end; one without data ends at the foot.
-func (d *planeDraw) endings() (all []ending) {
-	for _, a := range d.Arrows {
-		e := ending{name: a.Name, at: point{d.frame.right, d.y.low}, isBare: !a.During.isDrawn()}
-		if !e.isBare {
-			e.at = d.at(a.During)
-		}
-		all = append(all, e)
-	}
-	return all
-}
-
 // arrow draws one variant.
 func (d *planeDraw) arrow(i int) {
-	a, style := d.Arrows[i], styleOf(i, len(d.Arrows))
+	a, style := d.Arrows[i], styleOf(i)
 	for _, at := range []Position{a.Before, a.During} {
 		if at.isDrawn() {
 			d.cross(style, at)

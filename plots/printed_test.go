@@ -39,29 +39,35 @@ func TestNamesStayNames(t *testing.T) {
 	}
 }
 
-// An interval without an end on the axis ends in an arrow, beyond all ends that are known.
+// An interval without an end on the scale reaches the edge, beyond all ends that are known. If a range cuts
+// it off, it ends in an arrow.
 func TestOpenIntervals(t *testing.T) {
 	line := func(open Estimate) []Line {
-		return []Line{{"a", []Sample{{0, Estimate{Value: 0.1, Low: 0.001, High: 0.2}}, {1, open}}}}
+		return []Line{{"", []Sample{{0, Estimate{Value: 0.1, Low: 0.001, High: 0.2}}, {1, open}}}}
 	}
 	for name, c := range map[string]Curve{
 		"nines":      {Y: availability, Lines: line(Estimate{Value: 0.01, High: 0.1})},
 		"categories": {X: Axis{Categories: []string{"a", "b"}}, Y: availability, Lines: line(Estimate{Value: 0.01, High: 0.1})},
-		"no failure": {Y: availability, Lines: line(Estimate{High: 0.4})},
 		"endless":    {Lines: line(Estimate{Value: 0.1, Low: 0.05, High: math.Inf(1)})},
 	} {
-		var tips []float64
-		highest := math.Inf(1) // of the caps and the markers
-		for _, p := range paths(c) {
-			switch {
-			case p.stroke == blue && p.width == 1.1 && len(p.points) == 3:
-				tips = append(tips, p.points[1].y)
-			case p.fill == blue, p.stroke == blue && p.width == 1.1 && p.points[0].y == p.points[1].y:
-				highest = min(highest, p.points[0].y)
+		whiskers := func() (tops []float64, arrows int) {
+			for _, p := range paths(c) {
+				if p.width == whiskerWidth && len(p.points) == 3 {
+					arrows++
+				} else if p.width == whiskerWidth && p.points[0].x == p.points[1].x {
+					tops = append(tops, min(p.points[0].y, p.points[1].y))
+				}
 			}
+			return tops, arrows
 		}
-		if len(tips) != 1 || tips[0] > highest-10 || !strings.Contains(saying(c), "An arrow is") {
-			t.Errorf("%s: arrows end at %v, the rest at %v: %s", name, tips, highest, saying(c))
+		if tops, arrows := whiskers(); len(tops) != 2 || tops[1] > tops[0]-10 || arrows != 0 {
+			t.Errorf("%s: bars end at %v, with %d arrows", name, tops, arrows)
+		}
+		if c.Y.Range.To = new(1e-4); c.Y.Scale == Linear {
+			c.Y.Range.To = new(0.3)
+		}
+		if _, arrows := whiskers(); arrows != 1 {
+			t.Errorf("%s: %d arrows within a range", name, arrows)
 		}
 	}
 }
@@ -106,7 +112,7 @@ func TestShadesDoNotMerge(t *testing.T) {
 			for _, p := range paths(f) {
 				if p.fill.A > 0 && p.fill.A < 255 {
 					shades++
-				} else if p.width == 1.1 {
+				} else if p.width == whiskerWidth {
 					bars++
 				}
 			}
@@ -122,11 +128,49 @@ func TestReworded(t *testing.T) {
 	words := map[string]string{"days": "天", "no data": "无数据"}
 	for _, caption := range []string{"", "说明"} {
 		said := saying(Reworded{f, &caption, words})
-		if strings.ContainsAny(said, "aeiou") || !strings.HasSuffix(said, strings.TrimSpace("时间, 天 "+caption)) {
+		if strings.ContainsAny(said, "aeiou") || !strings.HasSuffix(said, strings.TrimSpace("时间（天） "+caption)) {
 			t.Errorf("with the caption %q: %s", caption, said)
 		}
 	}
 	if (Reworded{f, new(""), nil}).compose(480).height >= f.compose(480).height {
 		t.Error("a caption that is left out takes room")
+	}
+}
+
+// A screen has three lines of a caption, which begin with its caveat. Print has none. No word is lost.
+func TestCaptions(t *testing.T) {
+	c := lengths
+	c.Provenance.Caveat, c.Provenance.Subset = "Zones never fail.", "MTTF 30 days"
+	c.Caption = strings.Repeat("This sentence is one of many. ", 20) + "The last one."
+	shown := func(s Style) (words string, height float64) {
+		sheet, _ := s.sheet(c)
+		for _, m := range sheet.marks {
+			if t, ok := m.(text); ok {
+				words += t.words + "\n"
+			}
+		}
+		return words, sheet.height - sheet.top
+	}
+	screen, whole := shown(Style{})
+	_, below, _ := strings.Cut(screen, "length of the cut (s)\n")
+	if !strings.HasPrefix(below, "Zones never fail.") || strings.Count(below, "\n") > 3 || !strings.HasSuffix(below, "seed 1.\n") {
+		t.Errorf("the caption on a screen is:\n%s", below)
+	}
+	if slide, _ := shown(Style{NoCaption: true}); !strings.HasPrefix(slide, c.Title) || !strings.HasSuffix(slide, "(s)\nZones never fail.\n") {
+		t.Errorf("without its caption, the figure says:\n%s", slide)
+	}
+	if bare, height := shown(Style{NoTitle: true, NoCaption: true}); !strings.HasPrefix(bare, "MTTF 30 days") || !strings.HasSuffix(bare, "(s)\n") || height > whole-50 {
+		t.Errorf("the bare figure has %v of %v points, and says:\n%s", height, whole, bare)
+	}
+	var file strings.Builder
+	if err := WriteCaption(&file, c); err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range []string{file.String(), drawnAs(t, Style{}, c)} {
+		for _, want := range []string{c.Title + ": MTTF 30 days", "Zones never fail.", "The last one.", "hash 3f2a9c01"} {
+			if !strings.Contains(text, want) {
+				t.Errorf("no %q in %.300s", want, text)
+			}
+		}
 	}
 }

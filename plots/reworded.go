@@ -24,11 +24,11 @@ func OwnWords() []string { return []string{"day", "days", "year", "years", "nine
 func (r Reworded) compose(width float64) *sheet {
 	s := r.Figure.compose(width)
 	if r.Caption != nil && s.body.height > 0 {
-		s.recaption(*r.Caption)
+		s.recaption(caption{notes: []string{*r.Caption}, isVerbatim: true})
 	}
 	for _, word := range slices.Sorted(maps.Keys(r.Words)) {
-		// These words stand at the end of a label: "1 day", "time, days", "abd (no data)".
-		ending := regexp.MustCompile(`(^|\d |, |\()` + regexp.QuoteMeta(word) + `(\)?)$`)
+		// These words stand at the end of a label: "1 day", "time (days)", "abd (no data)".
+		ending := regexp.MustCompile(`(^|\d |, |[(（])` + regexp.QuoteMeta(word) + `([)）]?)$`)
 		for i, m := range s.marks {
 			if t, isText := m.(text); isText {
 				t.words = ending.ReplaceAllString(t.words, "${1}"+strings.ReplaceAll(r.Words[word], "$", "$$")+"${2}")

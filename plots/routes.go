@@ -18,6 +18,7 @@ type Routes struct {
 	Reaches        [Reaches]string // what they are called; "" is the name of the Reach
 	From, To       string          // what senders and receivers are called; "" is "from" and "to"
 	Panels         []Traffic
+	Names          map[string]string // replace those of Panels in the picture, but not in the table
 }
 
 // Traffic is the bytes of one run.
@@ -99,7 +100,7 @@ func (r Routes) table() [][]string {
 }
 
 func (r Routes) compose(width float64) *sheet {
-	p := newPage(r.Title, width)
+	p := newPage(r.Title, r.Provenance, width)
 	from, to := ticked.shorten(cmp.Or(r.From, "from"), width/5), ticked.shorten(cmp.Or(r.To, "to"), width/5)
 	left := margin + max(ticked.room(from), ticked.room(to)) + 2
 	most, perByte := int64(1), math.Inf(1) // the busiest place of all panels is filled
@@ -111,7 +112,7 @@ func (r Routes) compose(width float64) *sheet {
 	}
 	for _, t := range r.Panels {
 		p.y += 6
-		p.paragraph(headed, t.Name)
+		p.paragraph(headed, cmp.Or(r.Names[t.Name], t.Name))
 		r.totals(p, t, scale{0, float64(most), margin, p.right()})
 		f := frame{left, p.y + 8 + placeHeight, p.right(), p.y + 8 + placeHeight + ribbonsHeight}
 		p.write(ticked, from, margin, f.top+1, 0)
@@ -119,7 +120,7 @@ func (r Routes) compose(width float64) *sheet {
 		p.ribbons(t, f, perByte)
 		p.places(t, f)
 	}
-	return p.close(r.Caption, r.Provenance.String())
+	return p.close(r.Provenance, r.Caption)
 }
 
 // totals draws a bar of all bytes, and says what its three parts are.

@@ -18,6 +18,9 @@ func (s scale) at(v float64) float64 {
 	return s.low + float64((v-s.from)/(s.to-s.from)*(s.high-s.low))
 }
 
+// within returns the place of a value; what is beyond the scale is moved to its end.
+func (s scale) within(v float64) float64 { return s.at(max(s.from, min(s.to, v))) }
+
 // timeScale maps instants. It counts them from the first, because a float has no
 // room for the nanoseconds of 104 days.
 type timeScale struct {
@@ -126,10 +129,13 @@ func valueTicks(low, high, steps float64) []tick {
 // multiples returns the multiples of step in [low, high].
 func multiples(low, high, step float64) []tick {
 	const slack = 1e-9 // of a step: 3 × 0.1 is a little above 0.3, which it names
-	var ticks []tick
+	var values []float64
 	for n := math.Ceil(low/step - slack); n <= high/step+slack; n++ {
-		v := float64(n*step) + 0 // which makes 0 of −0
-		ticks = append(ticks, tick{v, exponential(v)})
+		values = append(values, float64(n*step)+0) // which makes 0 of −0
+	}
+	var ticks []tick
+	for i, label := range notation(values, true) {
+		ticks = append(ticks, tick{values[i], label})
 	}
 	return ticks
 }
@@ -147,36 +153,4 @@ func readable(v float64) string {
 		return strconv.FormatFloat(v, 'g', 6, 64)
 	}
 	return plain(v)
-}
-
-// ninesTicks names availabilities between two numbers of nines: whole ones,
-// and where those are few 50 %, 80 %, 95 %, 98 % and so on. An axis of at least
-// one nine has three.
-func ninesTicks(low, high float64) (ticks []tick) {
-	for _, multiples := range [][]float64{{1}, {5, 2, 1}} {
-		ticks = nil
-		for n := int(math.Floor(low)); n <= int(math.Ceil(high)); n++ {
-			for _, m := range multiples {
-				if at := float64(n) - logarithm(m); at >= low && at <= high {
-					ticks = append(ticks, tick{at, ninesName(m, n)})
-				}
-			}
-		}
-		if len(ticks) >= 3 {
-			break
-		}
-	}
-	return ticks
-}
-
-// ninesName prints the availability 1 − m·10⁻ⁿ.
-func ninesName(m float64, n int) string {
-	const countable = 9 // nines that a reader counts
-	switch {
-	case n > countable && m == 1:
-		return strconv.Itoa(n) + " nines"
-	case n > countable:
-		return "1 − " + exponential(float64(m*decade(-n)))
-	}
-	return strconv.FormatFloat(100-float64(m*decade(2-n)), 'f', max(0, n-2), 64) + " %"
 }

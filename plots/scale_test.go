@@ -15,7 +15,7 @@ func labels(ticks []tick) string {
 	for _, t := range ticks {
 		words = append(words, t.label)
 	}
-	return strings.Join(words, " ")
+	return strings.ReplaceAll(strings.Join(words, " "), raise, "^")
 }
 
 // Axes count as people do: in tens of seconds, quarters of a day, whole years.
@@ -71,8 +71,8 @@ func TestValueTicks(t *testing.T) {
 		low, high float64
 		want      string
 	}{
-		{0, 100, "0 25 50 75 100"}, {0, 1, "0 0.25 0.5 0.75 1"}, {-1, 1, "−1 −0.5 0 0.5 1"},
-		{0, 0.3, "0 0.1 0.2 0.3"}, {99.9, 100, "99.9 99.925 99.95 99.975 100"}, {0, 4e9, "0 1e9 2e9 3e9 4e9"},
+		{0, 100, "0 25 50 75 100"}, {0, 1, "0.00 0.25 0.50 0.75 1.00"}, {-1, 1, "−1.0 −0.5 0.0 0.5 1.0"},
+		{0, 0.3, "0.0 0.1 0.2 0.3"}, {99.9, 100, "99.900 99.925 99.950 99.975 100.000"}, {0, 4e9, "0 1×10^9 2×10^9 3×10^9 4×10^9"},
 	} {
 		if got := labels(valueTicks(c.low, c.high, 4)); got != c.want {
 			t.Errorf("%v to %v: %s, want %s", c.low, c.high, got, c.want)
@@ -92,17 +92,17 @@ func TestLogarithmicTicks(t *testing.T) {
 	}{
 		{Axis{}, 1, 1000, "1 10 100 1000"},
 		{Axis{}, 0.5, 20, "0.5 1 2 5 10 20"},
-		{Axis{}, 1e-9, 1e9, "1e−9 1e−6 0.001 1 1000 1e6 1e9"},
-		{Axis{}, 7, 7, "5 10 20"},
-		{Axis{Durations: true}, 1e3, second, "1 µs 10 µs 100 µs 1 ms 10 ms 100 ms 1 s"},
-		{Axis{Durations: true}, second, 600 * second, "1 s 10 s 1 min 10 min"},
-		{Axis{Durations: true}, 60 * second, 2 * 3600 * second, "1 min 10 min 1 h"},
-		{Axis{Durations: true}, 3600 * second, 1e9 * second, "1 h 10 h 1 day 10 days 100 days 1 year 10 years"},
+		{Axis{}, 1e-9, 1e9, "10^−8 10^−6 10^−4 10^−2 10^0 10^2 10^4 10^6 10^8"},
+		{Axis{}, 7, 7, "5 7.5 10"},
+		{Axis{Durations: true}, 1e3, second, "0.001 0.01 0.1 1 10 100 1000 ms"},
+		{Axis{Durations: true}, second, 600 * second, "1 10 100 s"},
+		{Axis{Durations: true}, 60 * second, 2 * 3600 * second, "1 10 100 min"},
+		{Axis{Durations: true}, 3600 * second, 1e9 * second, "0.1 1 10 100 1000 10000 days"},
 	} {
 		c.axis.Scale = Logarithmic
 		low, high := c.axis.span([]float64{c.axis.coordinate(c.low), c.axis.coordinate(c.high)})
-		if _, ticks := c.axis.ticks(low, high, 7); labels(ticks) != c.want {
-			t.Errorf("%v to %v: %s, want %s", c.low, c.high, labels(ticks), c.want)
+		if unit, ticks := c.axis.ticks(low, high, 7); strings.TrimSpace(labels(ticks)+" "+unit) != c.want {
+			t.Errorf("%v to %v: %s %s, want %s", c.low, c.high, labels(ticks), unit, c.want)
 		}
 	}
 }
@@ -113,10 +113,10 @@ func TestNinesTicks(t *testing.T) {
 		worst, best float64
 		want        string
 	}{
-		{1, 1e-3, "0 % 90 % 99 % 99.9 %"},
-		{0.05, 0.005, "95 % 98 % 99 % 99.5 %"},
-		{0.5, 0.5, "0 % 50 % 80 % 90 %"},
-		{1e-8, 1e-11, "99.999999 % 99.9999999 % 10 nines 11 nines"},
+		{1, 1e-3, "0 90 99 99.9"},
+		{0.05, 0.005, "95 98 99 99.5"},
+		{0.5, 0.5, "20 40 60"},
+		{1e-8, 1e-11, "99.999999 99.9999999 99.99999999 99.999999999"},
 	} {
 		axis := Axis{Scale: Nines}
 		low, high := axis.span([]float64{axis.coordinate(c.worst), axis.coordinate(c.best)})
@@ -222,7 +222,7 @@ func TestWords(t *testing.T) {
 			t.Errorf("%q is too wide", line)
 		}
 	}
-	if want := "one run, seed"; lines[0] != want {
+	if want := "one run, seed 1"; lines[0] != want {
 		t.Errorf("the first line is %q, want %q", lines[0], want)
 	}
 }

@@ -14,8 +14,9 @@ type sheet struct {
 	name          string // what the figure is called, for those who cannot see it
 	width, height float64
 	marks         []mark
-	body          extent   // of all but the caption
-	caption       []string // its parts, of some sentences each
+	head, body    extent  // of the title, and of all but the caption
+	top           float64 // what is above has been cut off
+	caption       caption
 }
 
 // extent is how far a sheet is filled.
@@ -46,7 +47,12 @@ type text struct {
 	x, baseline float64 // left end
 	words       string
 	style       textStyle
+	exponent    string // stands raised after the words
+	isUpright   bool   // it runs upwards from x and baseline, with its feet to the right
 }
+
+// raise stands between words and their exponent.
+const raise = "\x01"
 
 func (s *sheet) add(m ...mark) { s.marks = append(s.marks, m...) }
 
@@ -54,7 +60,8 @@ func (s *sheet) add(m ...mark) { s.marks = append(s.marks, m...) }
 // 0.5 or 1.
 func (s *sheet) write(style textStyle, words string, x, baseline, align float64) {
 	x -= float64(align * style.width(words))
-	s.add(text{x, baseline, words, style})
+	words, exponent, _ := strings.Cut(words, raise)
+	s.add(text{x: x, baseline: baseline, words: words, style: style, exponent: exponent})
 }
 
 // paint draws all marks on the ground, larger or smaller, in the colours of a
@@ -65,7 +72,7 @@ func (s *sheet) paint(c vg.Canvas, scale float64, p palette) {
 		defer c.Pop()
 		c.Scale(scale, scale)
 	}
-	ground := path{points: rectangle(0, 0, s.width, s.height), fill: white}
+	ground := path{points: rectangle(0, s.top, s.width, s.height), fill: white}
 	ground.paint(c, s.height, p)
 	for _, m := range s.marks {
 		m.paint(c, s.height, p)
@@ -110,7 +117,19 @@ func (p path) paint(c vg.Canvas, height float64, colours palette) {
 
 func (t text) paint(c vg.Canvas, height float64, p palette) {
 	c.SetColor(p.of(t.style.colour))
-	c.FillString(t.style.face(), point{t.x, t.baseline}.place(height), t.words)
+	at := point{t.x, t.baseline}.place(height)
+	if t.isUpright {
+		c.Push()
+		defer c.Pop()
+		c.Translate(at)
+		c.Rotate(math.Pi / 2)
+		at = vg.Point{}
+	}
+	c.FillString(t.style.face(), at, t.words)
+	if t.exponent != "" {
+		raised := point{t.x + t.style.width(t.words), t.baseline - float64(0.35*t.style.size)}
+		c.FillString(t.style.raised().face(), raised.place(height), t.exponent)
+	}
 }
 
 // page is a sheet that is filled from top to bottom.
@@ -121,11 +140,25 @@ type page struct {
 }
 
 // newPage begins a sheet with the figure's title.
-func newPage(title string, width float64) *page {
+func newPage(title string, origin Provenance, width float64) *page {
 	p := &page{sheet: &sheet{name: title, width: width}, y: margin}
 	p.paragraph(titled, title)
 	p.y += 3
+	p.head = extent{len(p.marks), p.y}
+	if origin.Subset != "" {
+		p.name = strings.TrimPrefix(title+": "+origin.Subset, ": ")
+		p.paragraph(named, origin.Subset)
+		p.y += 3
+	}
 	return p
+}
+
+// behead cuts the title off. Places count from the upper left corner as before, and the canvas
+// counts from the lower one, so nothing has to move.
+func (s *sheet) behead() {
+	const air = 4
+	s.marks, s.body.marks, s.top = s.marks[s.head.marks:], s.body.marks-s.head.marks, s.head.height-air
+	s.head.marks = 0
 }
 
 // right is where a page's margin begins.
@@ -137,22 +170,4 @@ func (p *page) paragraph(style textStyle, words string) {
 		p.write(style, line, margin, p.y+style.ascent(), 0)
 		p.y += style.line()
 	}
-}
-
-// close ends the sheet with a caption of some sentences; empty ones are none.
-func (p *page) close(sentences ...string) *sheet {
-	p.body, p.caption = extent{len(p.marks), p.y}, sentences
-	caption := strings.TrimSpace(strings.Join(sentences, " "))
-	if caption != "" {
-		p.y += 8
-		p.paragraph(noted, caption)
-	}
-	p.height = p.y + margin
-	return p.sheet
-}
-
-// recaption replaces the caption of a sheet that has been closed.
-func (s *sheet) recaption(caption string) {
-	s.marks = s.marks[:s.body.marks]
-	(&page{sheet: s, y: s.body.height}).close(caption)
 }

@@ -27,7 +27,7 @@ var (
 
 func (s SpaceTime) compose(width float64) *sheet {
 	s = s.stepped()
-	d := spaceDraw{page: newPage(s.Title, width), lay: newSpaceLayout(s)}
+	d := spaceDraw{page: newPage(s.Title, s.Provenance, width), lay: newSpaceLayout(s)}
 	if s.Summary != "" {
 		d.paragraph(named, s.Summary)
 		d.y += 8
@@ -48,7 +48,10 @@ func (s SpaceTime) compose(width float64) *sheet {
 		d.heading(scene, d.headings(i-i%columns, columns))
 		d.stage(i, i%columns == 0)
 	}
-	return d.close(s.Caption, d.omitted(), s.Provenance.String())
+	whole := d.close(s.Provenance, s.Caption, d.omitted()).caption
+	whole.isVerbatim = true // it tells how to read the diagram
+	d.recaption(whole)
+	return d.sheet
 }
 
 // omitted says what the caption says of what is not drawn.

@@ -7,25 +7,25 @@ func (a Axis) heading() string {
 	}
 	switch {
 	case a.Durations:
-		return a.name("ns")
-	case a.Scale == Nines:
-		return a.name("%")
+		return withUnit(a.Label, "ns")
+	case a.hasUnavailabilities():
+		return withUnit(a.Label, "%")
 	}
-	return a.name(a.Unit)
+	return withUnit(a.Label, a.Unit)
 }
 
 // shown returns an estimate as the axis names it.
 func (a Axis) shown(e Estimate) Estimate {
-	if a.Scale != Nines {
+	if !a.hasUnavailabilities() {
 		return e
 	}
 	return Estimate{Value: 100 * (1 - e.Value), Low: 100 * (1 - e.High), High: 100 * (1 - e.Low), N: e.N}
 }
 
-// shortfallColumns are those that an axis of nines adds to a table, because per cent
+// shortfallColumns are those that an axis of unavailabilities adds to a table, because per cent
 // have no digits left for many nines.
 func (a Axis) shortfallColumns(prefix string) []string {
-	if a.Scale != Nines {
+	if !a.hasUnavailabilities() {
 		return nil
 	}
 	return []string{prefix + "unavailability", prefix + "unavailability_low", prefix + "unavailability_high"}
@@ -33,7 +33,7 @@ func (a Axis) shortfallColumns(prefix string) []string {
 
 // shortfall returns the cells of shortfallColumns, in parts of one.
 func (a Axis) shortfall(e Estimate) []string {
-	if a.Scale != Nines {
+	if !a.hasUnavailabilities() {
 		return nil
 	}
 	return e.cells(Provenance{})[:3]

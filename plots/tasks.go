@@ -19,6 +19,7 @@ type Tasks struct {
 	Phases         []string // the sorts of tasks; each has a colour
 	Backup, Wasted string   // what the legend calls such tasks; "" is "backup" and "wasted"
 	Panels         []Schedule
+	Names          map[string]string // replace those of Panels in the picture, but not in the table
 }
 
 // Schedule is the tasks of one run.
@@ -73,7 +74,7 @@ func (t Tasks) table() [][]string {
 }
 
 func (t Tasks) compose(width float64) *sheet {
-	p := newPage(t.Title, width)
+	p := newPage(t.Title, t.Provenance, width)
 	from, to, names := time.Duration(math.MaxInt64), time.Duration(1), 0.0
 	var all []Task
 	for _, s := range t.Panels {
@@ -95,10 +96,11 @@ func (t Tasks) compose(width float64) *sheet {
 	x := newTimeScale(from, to, margin+names+4, p.right()-panelPadding)
 	unit, ticks := timeTicks(from, to, 7)
 	for _, s := range t.Panels {
+		s.Name = cmp.Or(t.Names[s.Name], s.Name)
 		p.schedule(s, x, notches(ticks, x.scale), inUnit(s.End(), unit))
 	}
 	p.foot(frame{x.low, p.y, x.high, p.y}, notches(ticks, x.scale), cmp.Or(t.Axis, "simulated time")+", "+unit)
-	return p.close(t.Caption, t.Provenance.String())
+	return p.close(t.Provenance, t.Caption)
 }
 
 // legend explains those looks that some of the tasks have.

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"image/color"
+	"regexp"
 	"strings"
 	"sync"
 
@@ -33,8 +34,17 @@ func (t textStyle) face() plotfont.Face {
 	return fonts().Lookup(f, plotfont.Length(t.size))
 }
 
+// raised returns the style of an exponent.
+func (t textStyle) raised() textStyle {
+	t.size = float64(0.75 * t.size)
+	return t
+}
+
 // width returns the width of words, in points.
 func (t textStyle) width(words string) float64 {
+	if base, exponent, ok := strings.Cut(words, raise); ok {
+		return t.width(base) + t.raised().width(exponent)
+	}
 	others := 0.0 // what the font lacks, as a part of its size
 	own := strings.Map(func(r rune) rune {
 		if !lacks(r) {
@@ -73,16 +83,32 @@ func (t textStyle) shorten(words string, width float64) string {
 	return "…"
 }
 
+// balanced is wrap with lines of about equal length, so that no unit stands alone.
+func (t textStyle) balanced(words string, width float64) []string {
+	lines := t.wrap(words, width)
+	for len(lines) > 1 {
+		width -= t.size
+		narrower := t.wrap(words, width)
+		if len(narrower) > len(lines) || strings.Contains(strings.Join(narrower, ""), "…") {
+			break
+		}
+		lines = narrower
+	}
+	return lines
+}
+
 // unbroken stands for a space at which no line ends. It is not one of Unicode's,
 // for those are spaces too.
 const unbroken = "\x00"
 
+var beforeUnit = regexp.MustCompile(`(\d) (%|[nµm]?s\b|min\b|h\b)`)
+
 // wrap breaks words into lines of at most a width, though not between a number
-// and its percent sign. A single word that is wider is shortened.
+// and its unit. A single word that is wider is shortened.
 func (t textStyle) wrap(words string, width float64) []string {
 	var lines []string
 	line := ""
-	for _, word := range strings.Fields(strings.ReplaceAll(words, " %", unbroken+"%")) {
+	for _, word := range strings.Fields(beforeUnit.ReplaceAllString(words, "${1}"+unbroken+"${2}")) {
 		blank := " "
 		for _, part := range parted(strings.ReplaceAll(word, unbroken, " ")) {
 			longer := strings.TrimSpace(line + blank + part)

@@ -11,13 +11,10 @@ import (
 // shrinks the figure to 390.
 const (
 	margin         = 10
-	panelHeight    = 92  // between the lowest and the highest value, at least
-	panelPadding   = 6   // around it, so that no line lies on the edge
-	panelGap       = 12  // between two panels
-	labelGap       = 9   // from the panel to the sample of a line
-	sampleWidth    = 24  // of the line that is repeated before its name
-	labelWidthMax  = 140 // of a name at a line's end
-	markerDistance = 56  // between two markers of a line
+	panelHeight    = 92 // between the lowest and the highest value, at least
+	panelPadding   = 6  // around it, so that no line lies on the edge
+	panelGap       = 12 // between two panels
+	markerDistance = 56 // between two markers of a line
 	markerRadius   = 3
 )
 
@@ -26,17 +23,20 @@ var (
 	headed = textStyle{10.5, true, ink}
 	named  = textStyle{10.5, false, ink}
 	ticked = textStyle{10, false, pale}
-	noted  = textStyle{10, false, pale}
+	noted  = textStyle{9, false, pale}
 )
 
 // dashes and shapes have other cycles than colours, so that the combinations
-// last for 105 lines.
+// last for 210 lines.
 var dashes = [][]vg.Length{nil, {6, 3}, {1.5, 2.5}, {9, 3, 2, 3}, {3, 2}}
 
 var shapes = [][]point{
 	{{1, 0}, {.87, .5}, {.5, .87}, {0, 1}, {-.5, .87}, {-.87, .5}, {-1, 0}, {-.87, -.5}, {-.5, -.87}, {0, -1}, {.5, -.87}, {.87, -.5}},
 	{{-.9, -.9}, {.9, -.9}, {.9, .9}, {-.9, .9}},
 	{{0, -1.2}, {1.1, .8}, {-1.1, .8}},
+	{{0, -1.35}, {1.1, 0}, {0, 1.35}, {-1.1, 0}},
+	{{0, 1.2}, {1.1, -.8}, {-1.1, -.8}},
+	{{-1.1, -1.1}, {1.1, -1.1}, {.3, 0}, {1.1, 1.1}, {-1.1, 1.1}, {-.3, 0}},
 }
 
 // lineStyle is what tells a line from the others.
@@ -47,20 +47,10 @@ type lineStyle struct {
 	shape  []point
 }
 
-// styleOf returns the style of the i-th of n lines. Later lines lie on top and
-// are thinner, so that the ones below show on both sides of them.
-func styleOf(i, n int) lineStyle {
-	const thinnest, thicker = 1.5, 2 // points; lines that are thicker than the last ones
-	return lineStyle{
-		colour: colours[i%len(colours)],
-		width:  thinnest + float64(max(0, min(n-1, thicker)-i)),
-		dashes: dashes[i%len(dashes)],
-		shape:  shapes[i%len(shapes)],
-	}
+// styleOf returns the style of the i-th line.
+func styleOf(i int) lineStyle {
+	return lineStyle{colour: colours[i%len(colours)], width: 1.5, dashes: dashes[i%len(dashes)], shape: shapes[i%len(shapes)]}
 }
-
-// evenStyle is styleOf for lines that take turns where they coincide: all are thin.
-func evenStyle(i int) lineStyle { return styleOf(i, 1) }
 
 // line returns a line in this style.
 func (l lineStyle) line(points []point) path {
@@ -83,15 +73,9 @@ func (l lineStyle) sized(at point, size float64) path {
 	return path{points: placed(l.shape, at, size*markerRadius), fill: l.colour, stroke: white, width: 0.8}
 }
 
-// pointing returns an open triangle that points rightward (1, 0) or leftward,
-// up (0, 1) or down: nothing was seen but what the bound allows.
-func (l lineStyle) pointing(at point, right, up int) path {
-	x, y := float64(right), float64(up)
-	var turned []point
-	for _, p := range shapes[2] {
-		turned = append(turned, point{float64(p.x*y) - float64(p.y*x), float64(p.x*x) + float64(p.y*y)})
-	}
-	return l.outlined(turned, at, 1.2)
+// onward returns an open triangle that points to the right.
+func (l lineStyle) onward(at point) path {
+	return l.outlined([]point{{1.2, 0}, {-.8, 1.1}, {-.8, -1.1}}, at, 1.2)
 }
 
 // hollow returns an open circle.
@@ -99,7 +83,7 @@ func (l lineStyle) hollow(at point) path { return l.outlined(shapes[0], at, 1.1)
 
 // outlined returns a shape that is filled with the ground.
 func (l lineStyle) outlined(shape []point, at point, size float64) path {
-	return path{points: placed(shape, at, size*markerRadius), fill: white, stroke: l.colour, width: 1.3}
+	return path{points: placed(shape, at, size*markerRadius), fill: white, stroke: l.colour, width: 1.1}
 }
 
 // placed returns the closed outline of a shape of a size around a place.

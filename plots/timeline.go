@@ -26,6 +26,8 @@ type Timeline struct {
 	Bucket time.Duration
 	Bands  []Band
 	Panels []Panel
+	// Legend stands once if all panels have the same lines, and otherwise at each panel.
+	Legend Legend
 }
 
 // Band is a stretch of time that is shaded in all panels, and named. It is cut
@@ -43,8 +45,11 @@ type Panel struct {
 	Durations bool
 	// Low and High are values that the axis reaches at least. It grows to hold
 	// all values and intervals; 0 and 0 only make it start at 0, where it can.
-	Low, High float64
-	Series    []Series
+	Low, High  float64
+	Series     []Series
+	Percents   bool   // as in Axis
+	Range      Range  // fixes the ends of the axis
+	TableLabel string // replaces Label in the table, if it is set
 }
 
 // Series is one line. The i-th lines of all panels look the same.
@@ -119,7 +124,7 @@ func (t Timeline) span() (from, to time.Duration) {
 }
 
 func (p Panel) axis() Axis {
-	return Axis{Label: p.Label, Scale: p.Scale, Durations: p.Durations, Low: p.Low, High: p.High}
+	return Axis{Label: p.Label, Scale: p.Scale, Durations: p.Durations, Low: p.Low, High: p.High, Percents: p.Percents, Range: p.Range, TableLabel: p.TableLabel}
 }
 
 // bound returns an interval's bound at the i-th point, or NaN.

@@ -22,10 +22,11 @@ type timelineDraw struct {
 // graph is a panel while it is laid out.
 type graph struct {
 	Panel
-	lines     [][]moment
-	low, high float64 // of the coordinates that the axis reaches
-	unit      string
-	ticks     []tick
+	lines [][]moment
+	y     ruler
+	key   key
+	unit  string
+	ticks []tick
 }
 
 // moment is a point in the coordinate of its panel's axis.
@@ -36,11 +37,14 @@ type moment struct {
 
 func (t Timeline) compose(width float64) *sheet {
 	t.check()
-	d := timelineDraw{Timeline: t, page: newPage(t.Title, width)}
+	d := timelineDraw{Timeline: t, page: newPage(t.Title, t.Provenance, width)}
 	for _, p := range t.Panels {
 		d.graphs = append(d.graphs, d.graph(p))
 	}
 	d.columns()
+	if d.hasOneKey() {
+		d.keyAcross(d.graphs[0].key, LegendTop, d.x.low)
+	}
 	lanes := d.bandNames()
 	for i, g := range d.graphs {
 		if i > 0 {
@@ -49,49 +53,60 @@ func (t Timeline) compose(width float64) *sheet {
 		d.panel(g, lanes, i == 0)
 	}
 	d.timeAxis()
+	if d.hasOneKey() {
+		d.keyAcross(d.graphs[0].key, LegendBottom, d.x.low)
+	}
 	bars := ""
 	if d.barred {
 		bars = "Error bars show confidence intervals at the markers."
 	}
-	return d.close(t.Caption, bars, placeless(d.hidden), t.Provenance.note(d.values...), t.Provenance.String())
+	return d.close(t.Provenance, placeless(d.hidden), t.Caption, t.Provenance.note(d.values...), bars)
+}
+
+// hasOneKey tells whether one legend serves all panels.
+func (d *timelineDraw) hasOneKey() bool {
+	return len(d.graphs) > 0 && !slices.ContainsFunc(d.graphs, func(g graph) bool { return !g.key.equals(d.graphs[0].key) })
 }
 
 // graph finds the coordinates of a panel's values.
 func (d *timelineDraw) graph(p Panel) graph {
-	g, axis := graph{Panel: p}, p.axis()
-	for _, s := range p.Series {
+	g, axis := graph{Panel: p, key: key{Legend: d.Legend}}, p.axis()
+	var all []float64
+	for k, s := range p.Series {
 		var line []moment
 		for i, point := range s.Points {
 			if d.Bucket > 0 && i > 0 && point.At-s.Points[i-1].At > d.Bucket {
 				line = append(line, moment{reach: missing}) // a bucket without a value
 			}
 			m, e := moment{point.At, missing}, Estimate{Value: point.Value, Low: s.bound(s.Low, i), High: s.bound(s.High, i)}
-			m.at = axis.coordinate(e.Value)
+			if drawable(e.Value) {
+				m.at = axis.position(e.Value)
+			}
 			if !math.IsNaN(e.Low) && !math.IsNaN(e.High) {
 				m.low, m.high = axis.interval(e)
 			}
 			if drawable(e.Value) && !m.isDrawn() {
 				d.hidden++
 			}
-			line, d.values = append(line, m), append(d.values, e)
+			line, d.values, all = append(line, m), append(d.values, e), append(all, m.at)
+			if drawable(m.low) && drawable(m.high) || axis.Scale == Nines {
+				all = append(all, m.low, m.high)
+			}
 		}
 		g.lines = append(g.lines, line)
+		g.key.addLine(k, s.Name, slices.ContainsFunc(line, moment.isDrawn))
 	}
-	g.low, g.high = g.span()
-	g.unit, g.ticks = axis.ticks(g.low, g.high, 4)
+	g.y = axis.ruler(all, panelSpan)
+	g.unit, g.ticks = g.y.ticks(4)
 	return g
 }
 
-// span returns the coordinates that the axis reaches.
-func (g graph) span() (low, high float64) {
-	var coordinates []float64
-	for _, m := range slices.Concat(g.lines...) {
-		coordinates = append(coordinates, m.at, m.low, m.high)
+// panelSpan returns the coordinates that the axis of a panel reaches.
+func panelSpan(a Axis, coordinates []float64) (low, high float64) {
+	if a.Scale != Linear {
+		return a.span(coordinates)
 	}
-	if g.Scale != Linear {
-		return g.axis().span(coordinates)
-	}
-	low, high = min(g.Low, g.High), max(g.Low, g.High)
+	low, high = min(a.Low, a.High), max(a.Low, a.High)
 	for _, at := range coordinates {
 		if drawable(at) {
 			low, high = min(low, at), max(high, at)
@@ -100,23 +115,22 @@ func (g graph) span() (low, high float64) {
 	if low == high {
 		high += max(1, math.Abs(high)) // for next to a great value 1 is nothing
 	}
-	if g.Durations {
+	if a.Durations {
 		low, high = max(0, low), max(high, low+10) // a tick is a whole nanosecond
 	}
 	return low, high
 }
 
-// columns divides the width between the values' axis, the panels, and the names
-// at the lines' ends.
+// columns divides the width between the values' axis, the panels, and a legend beside them.
 func (d *timelineDraw) columns() {
 	var values, names float64
 	for _, g := range d.graphs {
 		d.most = max(d.most, len(g.lines))
 		values = max(values, labelsWidth(g.ticks))
-		names = max(names, namesWidth(d.endings(g, scale{})))
+		names = max(names, g.key.widthBeside(d.width))
 	}
 	from, to := d.span()
-	d.x = newTimeScale(from, to, margin+values+6, d.right()-names)
+	d.x = newTimeScale(from, to, margin+values+6, d.right()-max(names, panelPadding))
 }
 
 // bandName is where the name of a band stands.
@@ -162,25 +176,34 @@ func (d *timelineDraw) visible(b Band) bool {
 // panel draws one panel: heading, names of the bands, shades, grid, lines.
 func (d *timelineDraw) panel(g graph, names []bandName, isFirst bool) {
 	d.y += 2
-	d.paragraph(headed, g.axis().name(g.unit))
+	d.paragraph(headed, g.y.axis.title(g.unit))
+	if !d.hasOneKey() {
+		d.keyAcross(g.key, LegendTop, d.x.low)
+		d.keyAcross(g.key, LegendBottom, d.x.low) // below its panel, it would seem to belong to the next
+	}
 	if isFirst {
 		d.y += d.writeBandNames(names)
 	}
 	top := d.y + 3
-	room := max(panelHeight, namesHeight(len(g.lines)))
+	room := max(panelHeight, g.key.heightBeside(d.width))
 	d.y = top + room + 2*panelPadding
-	y := scale{g.low, g.high, top + panelPadding + room, top + panelPadding}
+	y := g.y.between(top+panelPadding+room, top+panelPadding)
 	f := frame{d.x.low, top, d.x.high, d.y}
 	d.shades(top, d.y)
-	d.rows(f, notches(g.ticks, y))
+	d.rows(f, notches(g.ticks, y.scale))
+	d.breaks(y, func(at float64) point { return point{f.left, at} })
 	var courses []course
 	var ribbons []ribbon
 	for _, line := range g.lines {
-		courses = append(courses, d.course(line, moment.isDrawn, y, moment.value))
+		var pieces course
+		for _, run := range d.course(line, moment.isDrawn, func(m moment) float64 { return y.place(m.at) }) {
+			pieces = append(pieces, f.clip(run)...)
+		}
+		courses = append(courses, pieces)
 		if !d.Provenance.tooFew() {
 			ribbons = append(ribbons, ribbon{
-				d.course(line, moment.hasInterval, y, func(m moment) float64 { return m.low }),
-				d.course(line, moment.hasInterval, y, func(m moment) float64 { return m.high }),
+				d.course(line, moment.hasInterval, func(m moment) float64 { return y.within(m.low) }),
+				d.course(line, moment.hasInterval, func(m moment) float64 { return y.within(m.high) }),
 			})
 		}
 	}
@@ -188,10 +211,14 @@ func (d *timelineDraw) panel(g graph, names []bandName, isFirst bool) {
 	d.lines(f, courses)
 	for i, line := range g.lines {
 		for _, m := range d.marked(line, i) {
-			d.add(evenStyle(i).marker(point{d.middle(m), y.at(m.at)}))
+			if y.holds(m.at) {
+				d.add(styleOf(i).marker(point{d.middle(m), y.place(m.at)}))
+			}
 		}
 	}
-	d.names(f, d.endings(g, y), 1)
+	if isFirst || !d.hasOneKey() {
+		d.keyBeside(g.key, f)
+	}
 }
 
 // writeBandNames writes the names above the first panel and returns their
@@ -221,11 +248,11 @@ func (d *timelineDraw) shades(top, bottom float64) {
 	}
 }
 
-// outline returns the places of some moments, given their coordinates: one each,
+// outline returns the places of some moments, given their heights: one each,
 // or the two ends of their buckets.
-func (d *timelineDraw) outline(moments []moment, y scale, coordinate func(moment) float64) (points []point) {
+func (d *timelineDraw) outline(moments []moment, height func(moment) float64) (points []point) {
 	for _, m := range moments {
-		at := y.within(coordinate(m))
+		at := height(m)
 		points = append(points, point{d.x.time(m.time), at})
 		if d.Bucket > 0 {
 			points = append(points, point{d.x.after(m.time, d.Bucket), at})
@@ -234,34 +261,32 @@ func (d *timelineDraw) outline(moments []moment, y scale, coordinate func(moment
 	return points
 }
 
-// course returns where a coordinate of those moments runs that have it.
-func (d *timelineDraw) course(line []moment, has func(moment) bool, y scale, coordinate func(moment) float64) (c course) {
+// course returns where those moments run that have a height.
+func (d *timelineDraw) course(line []moment, has func(moment) bool, height func(moment) float64) (c course) {
 	for _, run := range stretches(line, has) {
-		c = append(c, d.outline(run, y, coordinate))
+		c = append(c, d.outline(run, height))
 	}
 	return c
 }
 
 // intervals shades what lies between the bounds, up to the edge where one of them is
 // beyond. If the shades would merge, the markers have bars instead.
-func (d *timelineDraw) intervals(f frame, g graph, ribbons []ribbon, y scale) {
+func (d *timelineDraw) intervals(f frame, g graph, ribbons []ribbon, y ruler) {
 	if !merge(f, ribbons) {
 		for i, r := range ribbons {
-			d.shade(evenStyle(i), r)
+			d.shade(styleOf(i), r)
 		}
 		return
 	}
 	d.barred = true
 	for i, line := range g.lines {
 		for _, m := range d.marked(line, i) {
-			if m.hasInterval() {
-				d.whisker(evenStyle(i), m.reach, narrowCap, func(v float64) point { return point{d.middle(m), y.within(v)} })
+			if r := y.interval(m.reach); m.hasInterval() && r.low != r.high {
+				d.whisker(styleOf(i), r, narrowCap, func(v float64) point { return point{d.middle(m), y.within(v)} })
 			}
 		}
 	}
 }
-
-func (m moment) value() float64 { return m.at }
 
 // middle returns the place of a moment's marker.
 func (d *timelineDraw) middle(m moment) float64 { return d.x.after(m.time, d.Bucket/2) }
@@ -283,19 +308,6 @@ func (d *timelineDraw) marked(line []moment, i int) (marked []moment) {
 		}
 	}
 	return marked
-}
-
-// endings returns where the lines end; one without data ends at the foot.
-func (d *timelineDraw) endings(g graph, y scale) (all []ending) {
-	for i, line := range g.lines {
-		e := ending{name: g.Series[i].Name, at: point{d.x.high, y.low}, isBare: true}
-		if runs := stretches(line, moment.isDrawn); len(runs) > 0 {
-			points := d.outline(runs[len(runs)-1], y, moment.value)
-			e.at, e.isBare = points[len(points)-1], false
-		}
-		all = append(all, e)
-	}
-	return all
 }
 
 // timeAxis writes the instants and the axis' name below the last panel.

@@ -128,6 +128,12 @@ func TestGolden(t *testing.T) {
 
 // box returns what words cover, with the widest font that a viewer may take.
 func (t text) box() (left, top, right, bottom float64) {
+	if t.isUpright {
+		return t.x - t.style.size*0.75, t.baseline - t.style.room(t.words), t.x + t.style.size*0.2, t.baseline
+	}
+	if t.exponent != "" {
+		t.words += raise + t.exponent
+	}
 	return t.x, t.baseline - t.style.size*0.75, t.x + t.style.room(t.words), t.baseline + t.style.size*0.2
 }
 
@@ -237,7 +243,7 @@ func saying(f Figure) string {
 func TestFewReplications(t *testing.T) {
 	areas := func(f Figure) (n int) {
 		for _, m := range f.compose(480).marks {
-			if p, ok := m.(path); ok && (p.fill.A == 45 || p.width == 1.1) { // a shade, or a bar
+			if p, ok := m.(path); ok && (p.fill.A == 45 || p.width == whiskerWidth) { // a shade, or a bar
 				n++
 			}
 		}
@@ -286,7 +292,7 @@ func TestGaps(t *testing.T) {
 func TestBuckets(t *testing.T) {
 	d := timelineDraw{Timeline: Timeline{Bucket: 10}, x: newTimeScale(0, 100, 0, 100)}
 	g := d.graph(Panel{Series: []Series{{Points: []Point{{20, 5}, {30, 7}}}}})
-	got := d.outline(g.lines[0], scale{0, 10, 0, 10}, moment.value)
+	got := d.outline(g.lines[0], func(m moment) float64 { return m.at })
 	if want := []point{{20, 5}, {30, 5}, {30, 7}, {40, 7}}; !slices.Equal(got, want) {
 		t.Errorf("the line goes through %v, want %v", got, want)
 	}
@@ -322,7 +328,6 @@ func TestWrongData(t *testing.T) {
 		`"t" has -1 values of 1ns`:                        Distribution{Tallies: []Tally{{"t", []Count{{1, -1}}}}},
 		`"t" has values of 1ns after some of 1ns`:         Distribution{Tallies: []Tally{{"t", []Count{{1, 1}, {1, 1}}}}},
 		`a measure "f" of categories ["a"]`:               Frontier{X: Axis{Label: "f", Categories: []string{"a"}}},
-		`bars on an axis of scale 1`:                      Bars{Axis: Axis{Scale: Logarithmic}},
 	} {
 		golden.Panics(t, complaint, func() { figure.compose(480) })
 	}

@@ -2,7 +2,7 @@ package plots
 
 import (
 	"cmp"
-	"regexp"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -22,27 +22,26 @@ func (t Translated) compose(width float64) *sheet {
 		words[word] = t.Text(word)
 	}
 	s := Reworded{Figure: t.labelled(t.Figure), Words: words}.compose(width)
-	for i, m := range s.marks {
-		if line, isText := m.(text); isText {
-			line.words = unitAfterHan.ReplaceAllString(line.words, "$1（$2）")
-			s.marks[i] = line
+	if c := s.caption; s.body.height > 0 {
+		c.caveat, c.origin, c.brief, c.notes = t.Text(c.caveat), t.Text(c.origin), t.Text(c.brief), slices.Clone(c.notes)
+		for i, note := range c.notes {
+			c.notes[i] = t.Text(strings.TrimSpace(note))
 		}
-	}
-	if s.body.height > 0 {
-		var caption []string
-		for _, sentences := range s.caption {
-			caption = append(caption, t.Text(strings.TrimSpace(sentences)))
-		}
-		s.recaption(afterStop.ReplaceAllString(strings.Join(caption, " "), "。"))
+		s.recaption(c)
 	}
 	return s
 }
 
-// Chinese has the unit of an axis in brackets, and no blank after a full stop.
-var (
-	unitAfterHan = regexp.MustCompile(`(\p{Han}.*), (%|[nµm]?s|min|h|\p{Han})$`)
-	afterStop    = regexp.MustCompile(`。 +`)
-)
+// legend returns a legend that has the translations of LegendWords, where it has no others.
+func (t Translated) legend(l Legend) Legend {
+	names := make(map[string]string)
+	for _, word := range LegendWords() {
+		names[word] = t.Text(word)
+	}
+	maps.Copy(names, l.Names)
+	l.Names = names
+	return l
+}
 
 // labelled returns a copy of a figure with its title and the names of its axes translated.
 func (t Translated) labelled(figure Figure) Figure {
@@ -55,10 +54,16 @@ func (t Translated) labelled(figure Figure) Figure {
 	case Reworded:
 		f.Figure = t.labelled(f.Figure)
 		return f
+	case Availability:
+		f.Curve = t.labelled(f.Curve).(Curve)
+		say(&f.Downtime)
+		return f
 	case Curve:
+		f.Legend = t.legend(f.Legend)
 		say(&f.Title, &f.X.Label, &f.Y.Label)
 		return f
 	case Frontier:
+		f.Legend = t.legend(f.Legend)
 		say(&f.Title, &f.X.Label, &f.Y.Label)
 		return f
 	case Timeline:
@@ -72,14 +77,14 @@ func (t Translated) labelled(figure Figure) Figure {
 		say(&f.Title, &f.Axis.Label)
 		f.Rows = slices.Clone(f.Rows)
 		for i := range f.Rows {
-			if strings.Contains(f.Rows[i].Name, " ") { // more than a name: "dns: failover promotion"
+			if _, isWorded := f.Names[f.Rows[i].Name]; !isWorded && strings.Contains(f.Rows[i].Name, " ") { // more than a name
 				say(&f.Rows[i].Name)
 			}
 		}
 		return f
 	case Differences:
-		f.Heading = f.heading()
-		say(&f.Title, &f.Heading)
+		f.Shown = cmp.Or(f.Shown, f.heading())
+		say(&f.Title, &f.Shown)
 		return f
 	case Distribution:
 		f.Label, f.UpTo, f.Beyond = cmp.Or(f.Label, "duration"), cmp.Or(f.UpTo, upTo.label), cmp.Or(f.Beyond, beyond.label)
@@ -87,6 +92,7 @@ func (t Translated) labelled(figure Figure) Figure {
 		return f
 	case Plane:
 		f.translate = t.Text
+		f.Yield = f.Legend.name(f.Yield)
 		say(&f.Title, &f.Yield, &f.Heading)
 		return f
 	case Tasks:
