@@ -16,6 +16,19 @@ type Figure struct {
 	Baseline string   // of differences: the variant that the others are compared with
 	Fault    string   // of a plane: what it is before and during of
 	Labels   Labels
+	View View
+}
+
+// View is how an author wants a figure laid out. What is empty is chosen to suit the values.
+type View struct {
+	X, Y   AxisView
+	Legend string // its place: "top", "right", "bottom-left" and so on, or "none"
+}
+
+// AxisView is the scale and the range of one axis of a figure.
+type AxisView struct {
+	Scale    string // "linear", "log" or "nines"
+	From, To string // as a scenario writes quantities: "10ms", "99.9%"
 }
 
 // Labels are an author's words for a figure. What is empty keeps the usual ones.

@@ -81,6 +81,8 @@ type Axis struct {
 	// "MTTF". It has no unit, and differs from those of the study's other axes unless they
 	// advance in lockstep.
 	Label string
+	// AreNames says that the values have no size, although they may look like numbers, as RAID levels do.
+	AreNames bool
 	// Variants are those that have the axis; nil: all. At the points of the others, its Setting has no Text.
 	Variants []string
 

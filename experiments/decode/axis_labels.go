@@ -24,7 +24,10 @@ func (d *decoder) labelAxes(f *experiments.File, g *grid) {
 		isPlain := !slices.ContainsFunc(axis.Values, func(value string) bool { return strings.HasPrefix(value, "{") })
 		steps := strings.Split(axis.Path, ".")
 		l := d.labelOf(steps, isPlain, scenariosWith(f, i))
-		l.qualify(axis)
+		isNoChoice := func(value string) bool { return !slices.Contains(l.choices, value) }
+		f.Study.Axes[i].AreNames = l.isOfKeys || !slices.ContainsFunc(axis.Values, isNoChoice)
+		l.qualify(f.Study.Axes[i])
+		l.isAmbiguous = hasPeers(steps, scenariosWith(f, i)) && !g.variesPeer(axis.Path)
 		l.rename(steps, own)
 		l.step = g.leaderOf(axis.Path)
 		labels[i] = l
@@ -46,6 +49,30 @@ func (g *grid) leaderOf(path string) string {
 	return path
 }
 
+// keysKey has distributions of the numbers of keys, whose mean says nothing.
+const keysKey = "keys"
+
+// hasPeers tells whether a path leads into one of several workloads, or of several systems of a kind.
+func hasPeers(steps []string, in []*experiments.Scenario) bool {
+	return len(steps) > 2 && slices.ContainsFunc(in, func(s *experiments.Scenario) bool {
+		switch system := s.System(steps[1]); {
+		case steps[0] == "load":
+			return len(s.Loads) > 1
+		case steps[0] == "systems" && system != nil && len(steps) == 3: // deeper keys are seldom in two systems
+			return slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return p.Name != system.Name && p.Kind == system.Kind })
+		}
+		return false
+	})
+}
+
+// variesPeer tells whether the same key of another workload or system advances in lockstep with a path.
+func (g *grid) variesPeer(path string) bool {
+	key := path[strings.LastIndexByte(path, '.'):]
+	return slices.ContainsFunc(g.names(), func(other string) bool {
+		return other != path && strings.HasSuffix(other, key) && g.leaderOf(other) == g.leaderOf(path)
+	})
+}
+
 // scenariosWith returns those of the points that have a value of an axis.
 func scenariosWith(f *experiments.File, axis int) (all []*experiments.Scenario) {
 	for _, p := range f.Points {
@@ -62,6 +89,9 @@ type label struct {
 	preposition, subject string   // the author's name at which the path ends, which is always said
 	owners               []string // the names on the way, outermost first; said only to tell axes apart
 	isGuess              bool     // no table has the key
+	choices              []string // the words that the key takes, which may look like numbers
+	isOfKeys             bool     // its values are distributions of keys
+	isAmbiguous          bool     // the scenario has the same key elsewhere, so the outermost owner is always said
 	step                 string   // axes with the same one advance in lockstep
 }
 
@@ -166,7 +196,7 @@ func (w labelWalk) from(p param.Param, outer string, steps []string) label {
 	case len(steps) == 0 && w.isPlain && v.Shorthand != "":
 		return w.in(v.Inner, words, []string{v.Shorthand})
 	case len(steps) == 0:
-		return label{words: words}
+		return label{words: words, choices: v.Choices, isOfKeys: p.Name == keysKey}
 	case v.Named && len(steps) > 1:
 		l := w.in(v.Inner, "", steps[1:])
 		l.owners = slices.Concat(steps[:1], l.owners)
@@ -271,7 +301,11 @@ func distinctLabels(labels []label) []string {
 		}
 		for i, l := range labels {
 			if slices.Contains(unclear, l.text(nil)) {
-				texts[i] = l.text(choose(l.owners))
+				owners := choose(l.owners)
+				if l.isAmbiguous && len(owners) == 0 {
+					owners = l.owners[:min(1, len(l.owners))]
+				}
+				texts[i] = l.text(owners)
 			}
 		}
 	}

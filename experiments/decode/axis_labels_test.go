@@ -50,10 +50,10 @@ func TestAxesAreLabelledInWords(t *testing.T) {
 		"axes: {systems.db.write: [1, 2], systems.twin.write: [1, 2]}":                    "write quorum of db; write quorum of twin",
 		"axes: {systems.web.check: [1s, 2s], systems.api.check.fall: [1, 2]}":             "health check interval; failed probes",
 		"axes: {systems.web.calls.api.timeout: [1s], systems.web.calls.db.timeout: [1s]}": "timeout of api; timeout of db",
-		"axes: {systems.web.calls.api.breaker.wait: [1s], load.users.deadline: [1s]}":     "breaker open time; deadline",
+		"axes: {systems.web.calls.api.breaker.wait: [1s], load.users.deadline: [1s]}":     "breaker open time; deadline of users",
 		"axes: {load.users.rate: [1/s, 2/s], load.bots.open: [1/s, 2/s]}":                 "arrival rate of users; arrival rate of crawlers v1 2",
-		"axes: {load.users.asks.browse: [50%]}":                                           "request share of browse",
-		"axes: {systems.db: [{read: 1}, {read: 2}], systems.twin.like: [db]}":             "configuration of db; base system",
+		"axes: {load.users.asks.browse: [50%]}":                                           "request share of browse in users",
+		"axes: {systems.db: [{read: 1}, {read: 2}], systems.twin.like: [db]}":             "configuration of db; base system of twin",
 
 		"axes: {faults.wear.life: [1d, 2d], faults.rust.life: [1d, 2d]}, lockstep: [[faults.wear.life, faults.rust.life]]":          "MTTF; MTTF",
 		"axes: {faults.cut.for: [1s, 2s]}, variants: {a: {}, b: {faults.cut: {partition: ~, crash: db}}}":                           "fault length",

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/present/activity"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // draw reads what the figures need of a variant, as far as it is not there yet.
@@ -39,6 +40,11 @@ func (d *decoder) drawAll(s *experiments.Scenario, k *sketch, n *document.Node, 
 	for _, e := range d.meant(s, k, n) {
 		if err := k.add(s, e, names); err != nil {
 			d.Errorf(k.node, "%w", err)
+		}
+		if names == &k.Y {
+			k.units = words.Once(k.units, e.Unit())
+		} else {
+			k.xUnits = words.Once(k.xUnits, e.Unit())
 		}
 	}
 }

@@ -39,15 +39,15 @@ func FigureKinds() []FigureKind {
 			Example: "{x: faults.cut.for, y: yield, by: variant}",
 			Doc: "A measure against an axis of the study (a setting that is swept), with confidence intervals. There is one line for each variant, or for each value of " +
 				"another axis. An axis value that is a distribution is plotted at its mean. If two means are equal or one is infinite, the " +
-				"values are spaced evenly, as categories. The x axis is logarithmic for values that grow by factors, such as 1, 2, 4 and 8. " +
-				"The y axis is logarithmic for times between failures, and for values that differ by a factor of 100. It is never " +
-				"logarithmic for shares: use the figure `nines` for those. An arrow marks a confidence interval whose end is not on the " +
-				"axis. An open triangle marks a bound, where the event never occurred."},
+				"values are spaced evenly, as categories. Shares that span tens of per cent get a linear axis, and those that differ above 90 % an axis of nines. " +
+				"Positive values that span a factor of twenty get a logarithmic axis, and so do x values that grow by factors, such as 1, 2, 4 and 8. " +
+				"A value that has no place on its scale, such as 100 % among nines, is an open marker on the labelled edge of the axis. " +
+				"A `reference` formula for the measure is drawn with crosses."},
 		{Name: experiments.FigureFrontier, needs: needPair, keys: []string{"x", "y", "along", "by"}, by: []string{"variant"},
 			Example: "{kind: frontier, x: \"latency(left, p99)\", y: stale(left), along: systems.store.read, by: variant}",
 			Doc: "The trade-off between two measures. It plots `y` against `x`, with the confidence intervals of both. There is one " +
-				"line for each variant (a design that the scenario compares), and one labelled point for each value of an axis of the study. The scales are logarithmic in " +
-				"the same cases as for `curve`. A study without axes has one point for each variant."},
+				"line for each variant (a design that the scenario compares), and one labelled point for each value of an axis of the study. The scales are chosen " +
+				"as for `curve`. A study without axes has one point for each variant."},
 		{Name: experiments.FigureNines, keys: []string{"x", "y", "by"}, by: []string{"variant"}, shares: true,
 			Example: "{kind: nines, y: yield(left), by: variant}",
 			Doc: "A share on an axis of nines, where 90 %, 99 % and 99.9 % are equally far apart. The figure compares the variants, or the values of one axis of the study. " +
@@ -70,7 +70,7 @@ func FigureKinds() []FigureKind {
 				"variants are compared in pairs of runs that have the same random draws (common random numbers)."},
 		{Name: experiments.FigureBars, keys: []string{"y", "by"}, by: []string{"variant"},
 			Example: "{kind: bars, y: yield(left)}",
-			Doc:     "Measures side by side, with their confidence intervals."},
+			Doc:     "Measures side by side, with their confidence intervals. On an axis that is not linear, or that has a range, they are points without bars."},
 		{Name: experiments.FigureTasks, needs: needTasks, keys: []string{"y"}, by: []string{"variant"},
 			Example: "{kind: tasks, y: makespan(jobs)}",
 			Doc: "The tasks of a MapReduce job over the time of the first run, with a row for each machine and a colour for each phase. " +

@@ -22,8 +22,8 @@ func (g *figuring) labelParams() []param.Param {
 			for _, entry := range g.Entries(n) {
 				l.Names[g.label(entry.Key)] = g.label(entry.Value)
 			}
-		}), Doc: "display names for variants, workloads, faults and values, as in {abd: majority}; it can also replace " +
-			"the words \"day\", \"days\", \"year\", \"years\", \"nines\" and \"no data\""},
+		}), Doc: "display names for variants, workloads, faults and values, as in {abd: majority}; only a whole name is replaced; it can also replace " +
+			"the words that a figure writes by itself, such as \"days\", \"goal\" and \"no data\""},
 		{Name: "caption", Value: param.Custom("text, or "+experiments.NoCaption, func(n *document.Node) { l.Caption = g.label(n) }),
 			Doc: "the whole text below the figure; " + experiments.NoCaption + ": no caption; default: what is shown, the confidence intervals, the seed and the scenario"},
 	}

@@ -7,7 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/param"
+	"nines/sim/words"
 )
 
 // sketch is a figure as it is written; what it draws is read in each variant.
@@ -16,10 +18,12 @@ type sketch struct {
 	node   *document.Node
 	kind   FigureKind
 	y      []*document.Node
-	x      *document.Node // of a plane or a frontier: a measure
-	fault  *document.Node // of a plane
-	bucket time.Duration  // 0: the usual one
-	usual  bool           // nobody asked for it: it is drawn where it can be
+	x      *document.Node     // of a plane or a frontier: a measure
+	fault  *document.Node     // of a plane
+	bucket time.Duration      // 0: the usual one
+	units  []experiments.Unit // of what y means
+	xUnits []experiments.Unit // and x, if it is a measure
+	usual  bool               // nobody asked for it: it is drawn where it can be
 }
 
 // What figures may ask for.
@@ -60,25 +64,25 @@ type figuring struct {
 // Params returns the keys of a figure; each kind has some of them.
 func (g *figuring) Params() []param.Param {
 	k := g.sketch
-	return append([]param.Param{
-		{Name: "kind", Value: param.Word(&k.Kind, figureNames()...), Doc: "the kind of figure; default: chosen to suit the study"},
+	return slices.Concat([]param.Param{
+		{Name: "kind", Value: param.Word(&k.Kind, figureNames()...), Doc: "the kind of figure; default: `curve` if the study has an axis, and otherwise `timeline`"},
 		{Name: "title", Value: param.Text(&k.Title), Doc: "the title above the figure"},
 		{Name: "y", Value: param.Custom("measure, or list of them", g.measures), Doc: "the measures to draw; default: the primary measure"},
-		{Name: "x", Value: param.Custom("axis", g.against), Doc: "the axis of the study to put on the x axis; for `plane`: the measure of incorrect responses; for `frontier`: the measure that is traded against `y`"},
-		{Name: "along", Value: param.Custom("axis", func(n *document.Node) { k.Along = g.axisName(n) }), Doc: "frontier only: the axis of the study whose values are the points; default: the only axis"},
+		{Name: "x", Value: param.Custom("axis", g.against), Doc: "the axis of the study to put on the x axis; default for `curve`: the first; for `plane`: the measure of incorrect responses; for `frontier`: the measure that is traded against `y`"},
+		{Name: "along", Value: param.Custom("axis", func(n *document.Node) { k.Along = g.axisName(n) }), Doc: "frontier only: the axis of the study whose values are the points; default: the only axis of each variant"},
 		{Name: "by", Value: param.Custom("variant, load or axis", func(n *document.Node) { k.By = g.OneOf(n, append(slices.Clone(k.kind.by), g.draft.grid.names()...)...) }),
 			Doc: "draws a separate line for each variant, each workload (`load`), or each value of an axis"},
 		{Name: "variants", Value: param.Custom("variant, or list of them", func(n *document.Node) { k.Variants = g.drawnVariants(n) }), Doc: "the variants that are drawn; default: all"},
 		{Name: "bucket", Value: param.Duration(&k.bucket, 1), Doc: "timeline only: the length of each time bucket"},
 		{Name: "baseline", Value: param.Custom("variant", g.comparedWith), Doc: "differences only: the variant with which the others are compared; default: the first that is drawn"},
 		{Name: "fault", Value: param.Node(&k.fault, "fault"), Doc: "plane only: the fault whose effect the arrows show, from before the fault to during it"},
-	}, g.labelParams()...)
+	}, g.labelParams(), g.viewParams())
 }
 
 // sketch reads one figure.
 func (d *decoder) sketch(n *document.Node, s *draft) *sketch {
 	k := &sketch{node: n, Figure: experiments.Figure{Kind: experiments.FigureTimeline}}
-	if n.Get("x") != nil {
+	if n.Get("x") != nil || d.isCurveByDefault(n, s) {
 		k.Kind = experiments.FigureCurve
 	}
 	g, fields := figuring{d, k, s}, d.Map(n)
@@ -92,22 +96,42 @@ func (d *decoder) sketch(n *document.Node, s *draft) *sketch {
 	d.Read(fields, param.Only(table, "variants"), "")
 	d.Read(fields, param.Only(table, k.kind.keys...), "")
 	d.Read(fields, param.Only(table, k.kind.labelKeys()...), "")
+	d.Read(fields, param.Only(table, axes.Controls(k.Kind)...), "")
 	g.complete(fields)
 	fields.Done()
 	return k
+}
+
+// isCurveByDefault tells whether a figure without a kind and without x is a curve. That needs an axis,
+// and no key that only a time line has. A results folder keeps the time lines that it was made with.
+func (d *decoder) isCurveByDefault(n *document.Node, s *draft) bool {
+	by := n.Get("by")
+	if len(s.grid.axes) == 0 || n.Get("bucket") != nil || by != nil && by.Text == "load" {
+		return false
+	}
+	return d.stored == nil || !d.stored.TimelinesByDefault
 }
 
 // complete finds what was not said, or says that it must be.
 func (g *figuring) complete(fields *document.Fields) {
 	k := g.sketch
 	has := func(key string) bool { return slices.Contains(k.kind.keys, key) && fields.Get(key) == nil }
-	if has("x") && slices.Contains([]string{experiments.FigureCurve, experiments.FigureFrontier, experiments.FigurePlane}, k.Kind) {
+	paths := slices.DeleteFunc(g.draft.grid.names(), func(path string) bool { return path == k.By })
+	switch {
+	case !has("x"):
+	case k.Kind == experiments.FigureCurve && len(paths) > 0:
+		k.X = paths[0]
+	case slices.Contains([]string{experiments.FigureCurve, experiments.FigureFrontier, experiments.FigurePlane}, k.Kind):
 		fields.Need("x")
 	}
-	if axes := g.draft.grid.names(); has("along") && len(axes) == 1 {
-		k.Along = axes[0]
-	} else if has("along") && len(axes) > 1 {
-		fields.Need("along")
+	hasSeveral := func(l layer) bool {
+		return len(slices.DeleteFunc(slices.Clone(l.dimensions), func(together []int) bool { return l.axes[together[0]].path == k.By })) > 1
+	}
+	if has("along") && len(paths) == 1 {
+		k.Along = paths[0]
+	} else if has("along") && slices.ContainsFunc(g.draft.grid.layers, hasSeveral) {
+		g.Report(k.node, "the study has several axes, so a frontier needs the key `along`",
+			"name the axis whose values are the points, as in along: "+paths[0]+"; or give each variant one axis of its own, as in variants: {a: {axes: {"+paths[0]+": [...]}}}")
 	}
 	if has("fault") {
 		fields.Need("fault")
@@ -190,8 +214,10 @@ func usualFigures(s *draft) (figures []*document.Node) {
 	}
 	entry := func(key, text string) document.Entry { return document.NewEntry(key, document.NewText(text)) }
 	decisive := s.decisive()
-	if decisive != "" && len(s.grid.axes) > 0 {
-		figure(experiments.FigureCurve, entry("x", s.grid.axes[0].Path), entry("y", decisive))
+	if decisive != "" {
+		for _, path := range s.grid.leading() {
+			figure(experiments.FigureCurve, entry("x", path), entry("y", decisive))
+		}
 	}
 	if by := "load"; s.faults > 0 {
 		if len(s.loads) > linesMax || len(s.variants) > 1 {
@@ -203,6 +229,16 @@ func usualFigures(s *draft) (figures []*document.Node) {
 		figure(experiments.FigureBars, entry("y", decisive))
 	}
 	return figures
+}
+
+// leading returns the first axis of each variant, each once. Curves against these show every point.
+func (g *grid) leading() (paths []string) {
+	for _, l := range g.layers {
+		if len(l.axes) > 0 {
+			paths = words.Once(paths, l.axes[0].path)
+		}
+	}
+	return paths[:min(len(paths), panelsMax)]
 }
 
 // decisive returns the measure that a study is about, as the answer has it: the one that

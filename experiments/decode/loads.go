@@ -77,7 +77,7 @@ func (g *loading) Params() []param.Param {
 		{Name: "reads", Label: "share of reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. If the system has no read operation, this key is ignored with a warning, and the clients send the system's first operation, such as `publish`",
 			Idle: func() string { return "" }}, // so that it is known to act here, if it is idle in another variant or load
 		{Name: "asks", Label: "operation mix", Value: param.Custom("map of shares, by operation or endpoint", g.asks), Doc: "the mix of operations, as in {read: 80%, compare-and-set: 20%}; replaces `reads`. nines explain KIND lists the operations of a kind of system. For a service with endpoints, give the mix of endpoints: {home: 70%, order: 30%}"},
-		{Name: "keys", Label: "accessed key", Value: param.Numbers(&l.Keys), Doc: "the distribution of the data keys that operations access, such as uniform(100) or zipf(1000, 0.99); default: only key 0"},
+		{Name: "keys", Label: "key distribution", Value: param.Numbers(&l.Keys), Doc: "the distribution of the data keys that operations access, such as uniform(100) or zipf(1000, 0.99); default: only key 0"},
 		{Name: "touches", Label: "keys per operation", Value: param.Int(&l.Touches, 2, 1000), Doc: "how many keys an operation such as read-many uses; default: 2",
 			Idle: param.Unless(func() bool {
 				return l.Touches == 2 || slices.ContainsFunc(l.Asks, func(s workloads.Share) bool { return s.Verb != nil && s.Verb.Each != nil })

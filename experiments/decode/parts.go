@@ -79,8 +79,8 @@ func Parts() []Part {
 			`mutant: {half-the-rate: {load.users.open: 10/s}}`, nil},
 		{"figures", "the scenario", "A list of the figures to draw. Without it, nines draws its default figures. Some keys apply only to some kinds of figure.",
 			"figures: [{kind: timeline, y: yield, by: load}]", figure.Params()},
-		{"labels", "the scenario", "Display names that the lab and `nines plot --width slide` show for variants, workloads and faults. About 24 characters fit. A label for a name that " +
-			"is not in the scenario is ignored. nines run always shows the original names.",
+		{"labels", "the scenario", "Display names that the lab and the figures show for variants, workloads and faults. About 24 characters fit. A label for a name that " +
+			"is not in the scenario is ignored. The terminal and the tables always show the original names.",
 			`labels: {load: {users: shoppers in Europe}}`, course.LabelKeys()},
 		{"question", "the scenario", "A question that the lab asks students before the run, so that they predict the result. The lab shows the correct answer at once, and withdraws it if the runs do not meet all expectations. So add an expectation that checks the answer.",
 			`question: {ask: "How many requests succeed?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
@@ -124,7 +124,7 @@ func (p *parts) Params() []param.Param {
 		{Name: "figures", Value: param.Node(&p.figures, "list"), Doc: "the figures to draw; see `figures`"},
 		{Name: "products", Value: param.Node(&p.products, "map"), Doc: "product definitions, by name, which override the built-in ones. A scenario that is stored with results lists the products that it uses here, so that a later correction to a product does not change its result"},
 		{Name: "files", Value: param.Node(&p.files, "map"), Doc: "recorded values for empirical() and lifetimes(), by file name; values from files next to the scenario are copied here. A copy is used instead of its file, with a warning if they differ"},
-		{Name: "labels", Value: param.Node(&p.labels, "map"), Doc: "display names for the lab, slides and legends; see `labels`"},
+		{Name: "labels", Value: param.Node(&p.labels, "map"), Doc: "display names for the lab and the figures; see `labels`"},
 		{Name: "question", Value: param.Node(&p.question, "map"), Doc: "what students are asked before the run; see `question`"},
 		{Name: "tour", Value: param.Node(&p.tour, "list"), Doc: "moments at which the lab pauses and explains; see `tour`"},
 		{Name: "challenge", Value: param.Node(&p.challenge, "map"), Doc: "a goal that students reach by changing the scenario; see `challenge`"},

@@ -16,6 +16,8 @@ type Contents struct {
 	Measures      func(experiments.Point) []string // the measures that are stored of a point
 	Series        []string                         // the names of the stored series
 	TimelineFirst bool                             // figure 1 is a time line
+	// TimelinesByDefault says that a figure without a kind and without x is a time line, even if the study has an axis.
+	TimelinesByDefault bool
 }
 
 // Stored reads the scenario of a results folder. File.Tree is the stored tree, without

@@ -91,6 +91,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	}
 	d.labelAxes(f, &s.grid)
 	d.size(f, s)
+	d.checkViews(f.Study.Axes)
 	f.Figures = d.figures()
 	d.mutants(f, tree, top.mutant, s)
 	return f

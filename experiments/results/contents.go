@@ -26,6 +26,7 @@ func (s *Stored) contents() (c decode.Contents, err error) {
 	for name := range s.Manifest.Files {
 		c.TimelineFirst = c.TimelineFirst || strings.HasPrefix(name, PlotsDir+"/1-"+experiments.FigureTimeline)
 	}
+	c.TimelinesByDefault = s.Manifest.Format < formatPoints
 	var all []string
 	for _, heading := range s.header {
 		if end := strings.LastIndexByte(heading, ')'); end > 0 {

@@ -9,7 +9,7 @@ import (
 	"nines/experiments/param"
 )
 
-// Labels are the words that the lab shows in the place of names, by name.
+// Labels are the words that the lab and the figures show in the place of names, by name.
 type Labels struct{ Variants, Load, Faults map[string]string }
 
 // LabelKeys returns the keys of the labels.

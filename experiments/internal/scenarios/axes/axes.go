@@ -35,6 +35,9 @@ type Reading struct {
 
 // Read returns the numbers of an axis.
 func Read(a experiments.Axis) Reading {
+	if a.AreNames {
+		return Reading{}
+	}
 	for _, q := range quantities {
 		// A share may be written as 0.5, but so is a plain number.
 		if q.dimension == Share && !strings.Contains(strings.Join(a.Values, ""), "%") {
@@ -119,8 +122,8 @@ func machineCounts(texts []string) map[string]float64 {
 }
 
 // meansApart is the least relative difference at which two means count as different. Means that are
-// equal on paper differ in their last digits.
-const meansApart = 1e-4
+// meant to be equal differ by the rounding of their parameters.
+const meansApart = 1e-3
 
 // means reads distributions, if their means tell them apart.
 func means(a experiments.Axis) Reading {
