@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,6 +12,8 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/figures"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/tidy"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/results"
 	"nines/experiments/trace"
@@ -199,38 +200,73 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 	if err != nil {
 		return err
 	}
-	curves, several := answer.(*present.Curves)
-	if l := f.labels; !several && (l.number > 1 || l.title != "" || l.X != "" || l.Y != nil || l.Names != nil) {
-		return misused("%s has one figure, and only its caption can be changed (--caption)", dir)
+	into, within := f.folder, ""
+	if into == "" {
+		into, within = dir, results.PlotsDir
 	}
 	var files []keptFile
 	if err := showing(dir, func() (err error) {
-		drawn := []figures.Drawn{answer.Figure()}
-		if several {
-			drawn = curves.Labelled(f.labels.title, f.labels.Labels)
-			a.remarkOnNames(curves, f.labels.Names)
+		if curves, ok := answer.(*present.Curves); ok {
+			files, err = a.plotCurves(dir, curves, f, within)
+		} else {
+			files, err = a.plotOnly(dir, answer.Figure(), f, within)
 		}
-		if n := f.labels.number; n > int64(len(drawn)) {
-			return misused("--figure %d: %s has %s", n, dir, words.Count(len(drawn), "figure"))
-		} else if n > 0 {
-			drawn = drawn[n-1 : n]
-		}
-		for i := range drawn {
-			drawn[i].Figure = figures.Captioned(drawn[i].Figure, f.labels.Labels)
-		}
-		if remark := figures.Unreadable(drawn, f.formats); remark != "" {
-			a.say("%s", remark)
-		}
-		files, err = drawAll(drawn, f.formats, f.style)
 		return err
 	}); err != nil {
 		return err
 	}
-	if f.folder != "" {
-		return a.keepDrawn(f.folder, files)
+	return a.keepDrawn(into, files)
+}
+
+// plotOnly draws the one figure of an answer.
+func (a *app) plotOnly(dir string, only figures.Drawn, f *plotFlags, within string) ([]keptFile, error) {
+	others := f.figure
+	others.asked.Labels.Caption, others.number = "", max(0, others.number-1)
+	if others.given() {
+		return nil, misused("%s has one figure, and only its caption can be changed (--caption)", dir)
 	}
-	for i := range files {
-		files[i].name = path.Join(results.PlotsDir, files[i].name)
+	if a.language == language.Chinese {
+		a.say("%s", a.language.Text("this figure stays English: only those of run and of sweep are translated"))
 	}
-	return a.keepDrawn(dir, files)
+	only.Figure = figures.Captioned(only.Figure, f.figure.asked.Labels)
+	if err := a.remarkOn([]figures.Drawn{only}, nil, f); err != nil {
+		return nil, err
+	}
+	return f.draw([]figures.Drawn{only}, within)
+}
+
+// plotCurves draws the figures of sweep --year.
+func (a *app) plotCurves(dir string, curves *present.Curves, f *plotFlags, within string) ([]keptFile, error) {
+	src := present.Source{File: a.storedScenario(dir, curves.Scenario), Language: a.language}
+	drawn, missing := curves.Figures(src, f.figure.asked)
+	if n := f.figure.number; n > int64(len(drawn)) {
+		return nil, misused("--figure %d: %s has %s", n, dir, words.Count(len(drawn), "figure"))
+	} else if n > 0 {
+		drawn = drawn[n-1 : n]
+		missing = slices.DeleteFunc(missing, func(m figures.Missing) bool { return m.IsRefused && int64(m.Number) != n })
+	}
+	if err := a.remarkOn(drawn, missing, f); err != nil {
+		return nil, err
+	}
+	files, err := f.draw(drawn, within)
+	if _, lacks := filesOf(dir)(tidy.File); lacks != nil && src.File != nil && f.wantsPoints() {
+		files = append(files, keptFile{tidy.File, curves.Table(src.File.Study.Axes)})
+	}
+	return files, err
+}
+
+// storedScenario returns the scenario of sweep --year for the words of its figures, or nil if this
+// program cannot read it. The numbers do not depend on it.
+func (a *app) storedScenario(dir, scenario string) *experiments.File {
+	const name = "scenario.yaml"
+	var file *experiments.File
+	text, err := filesOf(dir)(name)
+	if err == nil {
+		file, err = decode.File(scenario, text, nil, a.registry)
+	}
+	if err != nil {
+		a.say("%s cannot be read, so the axes are labelled with their keys", filepath.Join(dir, name))
+		return nil
+	}
+	return file
 }

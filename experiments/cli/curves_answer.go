@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/present"
@@ -40,14 +41,19 @@ func (r *running) finishYears(all estimates) error {
 		return r.unfinished(err)
 	}
 	files[tidy.File] = c.Table(file.Study.Axes)
-	drawn, err := drawAll(c.Figures(), figures.Kept, plots.Style{})
+	src := present.Source{File: &file, Language: r.language}
+	pictures, missing := c.Figures(src, experiments.Figure{})
+	for _, remark := range figures.Remarks(missing) {
+		r.say("%s", remark)
+	}
+	drawn, err := drawAll(pictures, figures.Kept, plots.Style{})
 	if err != nil {
 		return r.unfinished(err)
 	}
 	for _, f := range drawn {
 		files[f.name] = f.text
 	}
-	if files[present.PageFile], err = c.Page(present.Source{File: &file, Language: r.language}); err != nil {
+	if files[present.PageFile], err = c.Page(src); err != nil {
 		return r.unfinished(err)
 	}
 	if err := r.folder.FinishYears(files); err != nil {
@@ -96,12 +102,13 @@ func (r *running) answerYears(c *present.Curves, dir string) error {
 		return cmp.Or(r.document(c.Document()), lost)
 	}
 	if r.language == language.Chinese {
-		r.say("with --year, the figures and the sentences on the curves stay English")
+		r.say("with --year, the sentences on the curves stay English")
 	}
 	page := newPage(r.out)
 	tellCurves(page, c, r.verbose)
 	page.Line("")
-	for i, f := range c.Figures() {
+	drawn, _ := c.Figures(present.Source{}, experiments.Figure{}) // only for their names
+	for i, f := range drawn {
 		if i == 0 || f.Name == present.ShareFigure {
 			page.Line("figure  %s", filepath.Join(dir, f.FileName(figures.Kept[0])))
 		}

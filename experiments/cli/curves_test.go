@@ -135,10 +135,10 @@ func TestCurvesOpen(t *testing.T) {
 		t.Error("the figure lacks the words of the flags")
 	}
 	nines(cli.Met, "plot out --title none --name reference=binomial --name goal=SLO -o bare")
-	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") || !strings.Contains(svg, ">SLO<") {
+	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") || !strings.Contains(svg, ">SLO 99.9 %<") {
 		t.Error("the figure has a title, or keeps the name of its reference or its goal")
 	}
-	if _, said := endsWith(t, cli.Met, systems.Builtin(), strings.Fields("plot out --name one=solo --name goal=SLO --name two=n=2 -o odd")...); said != "nines: nothing in the figures is called \"two=n\", so it is not renamed\n" {
+	if _, said := endsWith(t, cli.Met, systems.Builtin(), strings.Fields("plot out --name one=solo --name goal=SLO --name two=n=2 --name twp=2 -o odd")...); said != "nines: figure 1 (nines): nothing that is drawn is called \"twp\", so it is not renamed\n" {
 		t.Errorf("of a name that is in no figure it says %q", said)
 	}
 	if text := nines(cli.Met, "explain ./out --variant two", "two"); strings.Contains(text, "dead") {

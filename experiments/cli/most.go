@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/year"
@@ -62,6 +64,7 @@ func (f *searching) doMost(file *experiments.File) error {
 	}
 	out := &present.Capacity{Stamp: stamp(file), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
 	highest := out.Take(all)
+	out.Label = f.labelOf(highest)
 	out.Qualify(file)
 	if slices.ContainsFunc(all, func(l *find.Limit) bool { return l.Status == find.Undecided }) {
 		f.code = cmp.Or(f.code, Undecided)
@@ -123,4 +126,18 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 		}
 	}
 	return all, nil
+}
+
+// labelOf says in words what a search has varied, as the axis of a study would. It is empty if that fails.
+func (f *searching) labelOf(l *find.Limit) string {
+	if len(l.Probes) == 0 {
+		return ""
+	}
+	tried := l.Probes[0].Candidate
+	axes := document.NewMap(document.NewEntry(l.Path, document.NewList(document.NewText(tried.Settings[0].Text))))
+	study, err := decode.Tree(tried.File.Name, course.With(tried.File.Tree, "study.axes", axes), f.registry)
+	if err != nil {
+		return ""
+	}
+	return study.Study.Axes[0].Label
 }

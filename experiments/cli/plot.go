@@ -10,8 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/present/language"
-	"nines/experiments/report"
+	"nines/experiments/internal/present/tidy"
 	"nines/experiments/results"
 	"nines/plots"
 	"nines/sim/words"
@@ -23,7 +22,7 @@ import (
 type plotFlags struct {
 	formats []figures.Format
 	style   plots.Style
-	labels  labelFlags
+	figure  figureFlags
 	folder  string
 }
 
@@ -41,13 +40,18 @@ figures are drawn.
 
 SVG figures follow the viewer's light or dark theme. --width column and --width
 page size figures for a journal, so that their text is as large as the surrounding
-text. --width slide sizes them for a slide, and shows the scenario's labels instead
-of the names of variants, workloads and faults. --title, --x-label, --y-label, --name
-and --caption replace labels, as the keys of a figure in the scenario do. For the
-figure of year, review, find, spof or hunt, only the caption can be replaced.`,
+text. They have no title and no caption unless --title or --caption gives one.
+--width slide sizes them for a slide, with a title. At these widths the title and the
+whole caption are written to a text file beside each figure.
+
+The flags from --title to --legend do what the keys of a figure in the scenario do.
+Without --figure, scales and ranges apply to the curves and frontiers, if there are
+any. For the figure of year, review, find, spof or hunt, only the caption can be
+replaced.`,
 		Example: `  nines plot results/latest --format pdf,png
   nines plot out --format pdf --width column -o paper/figures
-  nines plot out --format png --width slide --caption none -o slides`,
+  nines plot out --y-scale nines --y-range 90%,100% --legend right -o zoomed
+  nines plot out --format png --width slide -o slides`,
 		Args:              exactly("a results folder"),
 		ValidArgsFunction: completeResults,
 		RunE:              func(_ *cobra.Command, args []string) error { return a.plot(args[0], f) },
@@ -57,7 +61,7 @@ figure of year, review, find, spof or hunt, only the caption can be replaced.`,
 	flags.Var(formatsFlag(&f.formats), "format", "output formats: svg, csv, pdf, png, or several of them")
 	flags.Var(widthFlag(&f.style.Width), "width", "screen, slide, or a journal's column (89 mm) or page (183 mm)")
 	flags.BoolVar(&f.style.Dark, "dark", false, "use a dark background")
-	f.labels.declare(flags)
+	f.figure.declare(flags)
 	flags.VarP(folderFlag(&f.folder), "out", "o", "write the figures to this folder (default: DIR/plots)")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no remarks on standard error, only warnings")
 	return command
@@ -68,16 +72,11 @@ func (a *app) plot(dir string, f *plotFlags) error {
 	if f.style != (plots.Style{}) && f.folder == "" {
 		return misused("%s keeps its figures in the default style: use -o to write restyled ones to another folder", dir)
 	}
-	if f.labels.title == experiments.NoCaption {
-		f.labels.title = " " // an empty one would let the figure keep its own
-	}
-	if f.labels.given() && f.folder == "" {
+	if f.figure.given() && f.folder == "" {
 		return misused("%s keeps the figures that its scenario defines: use -o to write changed ones to another folder", dir)
 	}
+	f.settleStyle()
 	if dir = results.Followed(dir); answered(dir) != "" {
-		if a.language == language.Chinese {
-			a.say("%s", a.language.Text("this figure stays English: only those of run and of sweep without --year are translated"))
-		}
 		return a.plotAnswer(dir, f)
 	}
 	stored, err := a.stored(dir)
@@ -86,30 +85,70 @@ func (a *app) plot(dir string, f *plotFlags) error {
 	}
 	result := *stored.Result()
 	file := *result.File
-	if f.labels.number > int64(len(file.Figures)) {
-		return misused("--figure %d: %s has %s", f.labels.number, dir, words.Count(len(file.Figures), "figure"))
+	if f.figure.number > int64(len(file.Figures)) {
+		return misused("--figure %d: %s has %s", f.figure.number, dir, words.Count(len(file.Figures), "figure"))
 	}
-	result.File, file.Figures = &file, f.labels.apply(file.Figures)
+	if file.Figures, err = f.figure.apply(file.Figures); err != nil {
+		return err
+	}
+	result.File = &file
 	drawn, missing := figures.DrawIn(a.language, &result)
-	pictures := drawn
-	if f.style.Width == plots.Slide { // an audience does not know the names in the scenario
-		pictures, _ = figures.DrawNamed(a.language, &result, displayNames(a.language, &file))
-	}
-	for _, remark := range figures.Remarks(missing) {
-		a.say("%s", remark)
-	}
-	if remark := figures.Unreadable(pictures, f.formats); remark != "" {
-		a.say("%s", remark)
+	if err := a.remarkOn(drawn, missing, f); err != nil {
+		return err
 	}
 	into, within := f.folder, ""
 	if into == "" {
 		into, within = stored.Dir, results.PlotsDir
 	}
-	files, err := f.draw(a.language, stored, drawn, pictures, within)
+	files, err := f.draw(drawn, within)
 	if err != nil {
 		return err
 	}
+	if _, hasPoints := stored.Manifest.Files[tidy.File]; result.Study && !hasPoints && f.wantsPoints() {
+		files = append(files, keptFile{tidy.File, tidy.OfRuns(&result)})
+	}
+	if f.style == (plots.Style{}) && !f.figure.given() && slices.Equal(f.formats, figures.Kept) {
+		var page bytes.Buffer
+		if err := stored.WritePageIn(a.language, &page, drawn, within); err != nil {
+			return err
+		}
+		files = append(files, keptFile{results.PageFile, page.Bytes()})
+	}
 	return a.keepDrawn(into, files)
+}
+
+// settleStyle leaves out the title and the caption where the width has none by default, unless they are given.
+func (f *plotFlags) settleStyle() {
+	asked := &f.figure.asked
+	isPrint := f.style.Width == plots.SingleColumn || f.style.Width == plots.DoubleColumn
+	f.style.NoTitle = asked.Title == experiments.NoCaption || isPrint && asked.Title == ""
+	f.style.NoCaption = f.style.Width != plots.Screen && asked.Labels.Caption == ""
+	if asked.Title == experiments.NoCaption {
+		asked.Title = ""
+	}
+}
+
+// wantsPoints tells whether only the numbers are asked for, so that a folder of an earlier release gets the
+// table that it lacks.
+func (f *plotFlags) wantsPoints() bool {
+	return f.folder != "" && slices.Equal(f.formats, []figures.Format{figures.CSV})
+}
+
+// remarkOn says what is missing from some figures. A scale or a range of the flags that is impossible is an error.
+func (a *app) remarkOn(drawn []figures.Drawn, missing []figures.Missing, f *plotFlags) error {
+	view := f.figure.asked.View
+	for _, m := range missing {
+		if m.IsRefused && (view.X != experiments.AxisView{} || view.Y != experiments.AxisView{}) {
+			return misused("figure %d (%s): %s\n--figure N applies the flags to one figure only", m.Number, m.Kind, m.Why)
+		}
+	}
+	for _, remark := range figures.Remarks(missing) {
+		a.say("%s", remark)
+	}
+	if remark := figures.Unreadable(drawn, f.formats); remark != "" {
+		a.say("%s", remark)
+	}
+	return nil
 }
 
 // keepDrawn writes files and prints their names. None takes the place of a stored file.
@@ -151,27 +190,23 @@ func replacesStored(dir string, files []keptFile) bool {
 // redrawnDir is where a results folder gets figures that would replace stored ones.
 const redrawnDir = "redrawn"
 
-// draw returns the files that the flags ask for. The figures are in the folder within.
-// CSV files are made from drawn, and the other formats from pictures, which may have display names.
-func (f *plotFlags) draw(l report.Language, s *results.Stored, drawn, pictures []figures.Drawn, within string) (files []keptFile, err error) {
-	for i := range drawn {
-		for _, format := range f.formats {
-			d := pictures[i]
-			if format == figures.CSV {
-				d = drawn[i]
-			}
-			d.Name = path.Join(within, d.Name)
-			some, err := drawFiles(d, []figures.Format{format}, f.style)
-			if err != nil {
+// draw returns the files that the flags ask for, in the folder within.
+func (f *plotFlags) draw(drawn []figures.Drawn, within string) (files []keptFile, err error) {
+	hasPicture := slices.ContainsFunc(f.formats, func(format figures.Format) bool { return format != figures.CSV })
+	for _, d := range drawn {
+		d.Name = path.Join(within, d.Name)
+		some, err := drawFiles(d, f.formats, f.style)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, some...)
+		if f.style.NoCaption && hasPicture {
+			var caption bytes.Buffer
+			if err := plots.WriteCaption(&caption, d.Figure); err != nil {
 				return nil, err
 			}
-			files = append(files, some...)
+			files = append(files, keptFile{d.Name + ".txt", caption.Bytes()})
 		}
 	}
-	if f.style != (plots.Style{}) || f.labels.given() || !slices.Equal(f.formats, figures.Kept) {
-		return files, nil
-	}
-	var b bytes.Buffer
-	err = s.WritePageIn(l, &b, drawn, within)
-	return append(files, keptFile{results.PageFile, b.Bytes()}), err
+	return files, nil
 }

@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"crypto/sha256"
+	"encoding/csv"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -239,12 +240,37 @@ func plotsAsStored(t *testing.T, registry *experiments.Registry, dir string, sto
 	}
 	// The ninth digit of a stored number is rounded, which shows in another unit.
 	same := func(x, y float64) bool { return x == y || math.Abs(x-y) <= 2e-8*math.Abs(x) }
-	now := figureNumbers(drawn)
+	now := figureNumbers(withColumnsOf(t, stored, drawn))
 	for figure, numbers := range figureNumbers(stored) {
 		if !slices.EqualFunc(numbers, now[figure], same) {
 			t.Errorf("figure %s has the numbers\n%v\nand had\n%v", figure, now[figure], numbers)
 		}
 	}
+}
+
+// withColumnsOf returns the tables of figures without the columns that curves have gained since some were stored.
+func withColumnsOf(t *testing.T, stored, drawn map[string]string) map[string]string {
+	drawn = maps.Clone(drawn)
+	for name, table := range drawn {
+		if !strings.HasPrefix(table, "line,x,") {
+			continue
+		}
+		rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
+		if err != nil {
+			t.Fatal(err)
+		}
+		header, _, _ := strings.Cut(stored[name], "\n")
+		drawn[name] = ""
+		for i, column := range rows[0] {
+			isNew := strings.HasPrefix(column, "unavailability") || column == "reference" || column == "runs_with_failure_high"
+			for _, row := range rows {
+				if !isNew || strings.Contains(header, column) {
+					drawn[name] += row[i] + ","
+				}
+			}
+		}
+	}
+	return drawn
 }
 
 // figureNumbers returns the sorted data of each figure. Versions may label a figure

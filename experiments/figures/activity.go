@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/present/activity"
+	"nines/experiments/internal/present/chart"
 	"nines/plots"
 	"nines/sim"
 	"nines/sim/words"
@@ -31,7 +32,7 @@ func (p *picture) firstRuns(things string, draw func(sheet, experiments.Expressi
 					runs = append(runs, r)
 					continue
 				}
-				who := joined([]string{"the first run", joined([]string{p.line(point), f.label}, ", ")}, " of ")
+				who := joined([]string{"the first run", joined([]string{p.group(point, nil), f.label}, ", ")}, " of ")
 				p.miss(fmt.Sprintf("not drawn, because %s has no %s in %s", who, things, series.Expression.Text))
 			}
 			if len(runs) > 0 {
@@ -44,19 +45,19 @@ func (p *picture) firstRuns(things string, draw func(sheet, experiments.Expressi
 
 // firstRun reads a series of the first run of a point.
 func (p *picture) firstRun(point int, series string) firstRun {
-	r := firstRun{name: p.rename(p.line(point))}
+	r := firstRun{name: p.group(point, nil)}
 	if i, runs := p.indexOf(point, series), p.Of(point); i >= 0 && len(runs) > 0 && i < len(runs[0].Series) {
 		r.Record = activity.Read(runs[0].Series[i])
 	}
 	for _, place := range r.Places {
-		r.places = append(r.places, plots.Place{Name: p.rename(place.Name), Site: p.rename(place.Site)})
+		r.places = append(r.places, plots.Place{Name: p.style.Rename(place.Name), Site: p.style.Rename(place.Site)})
 	}
 	return r
 }
 
 // tasks draws one sheet of tasks over time.
 func (p *picture) tasks(s sheet, e experiments.Expression, runs []firstRun) {
-	figure := plots.Tasks{Axis: p.xLabel("simulated time"), Backup: p.rename("backup"), Wasted: p.rename("wasted"), Phases: slices.Clone(e.Measure.Phases)}
+	figure := plots.Tasks{Axis: p.style.XLabel(chart.Capital(p.style.Language.Text("simulated time"))), Backup: p.style.Rename("backup"), Wasted: p.style.Rename("wasted"), Phases: slices.Clone(e.Measure.Phases)}
 	for _, r := range runs {
 		panel := plots.Schedule{Name: r.name, Places: r.places}
 		for _, t := range r.Tasks {
@@ -69,11 +70,14 @@ func (p *picture) tasks(s sheet, e experiments.Expression, runs []firstRun) {
 		s.lines = append(s.lines, joined([]string{r.name, fmt.Sprintf("%s on %s until %s",
 			counted(r.All, "task"), counted(r.Machines, "machine"), sim.FormatDuration(panel.End().Round(time.Millisecond)))}, ": "))
 	}
-	renameAll(p, figure.Phases, func(phase *string) *string { return phase })
-	s.title = "Tasks over time"
-	if system := e.Args["system"]; system != "" {
-		s.title = fmt.Sprintf("Tasks of %q over time", system)
+	for i, phase := range figure.Phases {
+		figure.Phases[i] = p.style.Rename(phase)
 	}
+	s.sentence = "Tasks over time"
+	if system := e.Args["system"]; system != "" {
+		s.sentence = fmt.Sprintf("Tasks of %q over time", p.style.Rename(system))
+	}
+	s.title = p.style.Language.Text(s.sentence)
 	s.caption = append(s.caption, "A bar is one attempt at a task, and the dashed line is the end of the last one.")
 	s.caption = append(s.caption, notes(runs, tasksLeftOut)...)
 	figure.Title, figure.Caption, figure.Provenance = p.heading(s)
@@ -95,13 +99,13 @@ func tasksLeftOut(r activity.Record) string {
 
 // routes draws one sheet of where bytes went.
 func (p *picture) routes(s sheet, e experiments.Expression, runs []firstRun) {
-	figure := plots.Routes{From: p.rename("from"), To: p.rename("to")}
+	figure := plots.Routes{From: p.style.Rename("from"), To: p.style.Rename("to")}
 	site := "rack"
 	if slices.ContainsFunc(p.scenario(s.facet.points[0]).SiteNames(), func(name string) bool { return !strings.Contains(name, site) }) {
 		site = "site"
 	}
 	for reach, name := range [plots.Reaches]string{"same machine", "same " + site, "other " + site} {
-		figure.Reaches[reach] = p.rename(name)
+		figure.Reaches[reach] = p.style.Rename(name)
 	}
 	for _, r := range runs {
 		panel := plots.Traffic{Name: r.name, Places: r.places}
@@ -114,7 +118,8 @@ func (p *picture) routes(s sheet, e experiments.Expression, runs []firstRun) {
 		}
 		figure.Panels, s.lines = append(figure.Panels, panel), append(s.lines, joined([]string{r.name, "(" + strings.Join(shares, "; ") + ")"}, " "))
 	}
-	s.title = "Where the bytes went: " + e.Label()
+	s.sentence = "Where the bytes went: " + p.style.Sentence(e.Label())
+	s.title = p.style.Language.Text(s.sentence)
 	s.caption = append(s.caption, "Ribbons lead from senders to receivers. Their width shows the bytes sent"+words.Agree(len(runs), ".", ", on one scale in all panels."))
 	s.caption = append(s.caption, notes(runs, func(r activity.Record) string { return folded(r, site) })...)
 	figure.Title, figure.Caption, figure.Provenance = p.heading(s)

@@ -55,7 +55,7 @@ func TestTasksAndRoutes(t *testing.T) {
 
 // A sweep has a sheet for each point, which a folder draws again to the byte.
 func TestTasksAndRoutesFromAFolder(t *testing.T) {
-	text := cluster(2, 2, "variants: {backup: {}, remote: {}}, axes: {sites.rack.machines: [2, 3]}, replications: 2", tasksAndRoutes+", {y: yield(users)}")
+	text := cluster(2, 2, "variants: {backup: {}, remote: {}}, axes: {sites.rack.machines: [2, 3]}, replications: 2", tasksAndRoutes+", {kind: timeline, y: yield(users)}")
 	file, err := decode.File("toy", []byte(text), nil, withToy())
 	check := func(err error) {
 		t.Helper()

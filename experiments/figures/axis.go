@@ -1,10 +1,16 @@
 package figures
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"slices"
+	"strings"
+	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -51,38 +57,46 @@ func scaled(i stats.Interval, factor float64) plots.Estimate {
 	return e
 }
 
-// axisOf returns what estimates of some measures of one scale are read from:
-// logarithmic where equal factors tell them apart better than equal steps.
-func axisOf(measures []experiments.Expression, all []plots.Estimate) plots.Axis {
+// quantity returns what an axis of some measures of one unit measures. With mayFail, shares of
+// requests are drawn from those that failed, which their tables have too.
+func (p *picture) quantity(measures []experiments.Expression, mayFail bool) chart.Quantity {
 	u := measures[0].Unit()
-	axis := plots.Axis{Label: named(label(measures), u), Durations: u.Time()}
-	least, most := ends(all, u)
-	isWide := most >= least*wide || u == experiments.Between
-	byNines := u.Percent() && u != experiments.Chance
+	q := chart.Quantity{Label: p.headline(measures), TableLabel: label(measures), Dimension: axes.DimensionOf(u), Goal: p.goal(measures)}
+	hasOffered := slices.ContainsFunc(measures, func(m experiments.Expression) bool { return m.Measure.Offered })
 	switch {
-	case isWide && least > 0 && !byNines:
-		axis.Scale = plots.Logarithmic
-	case u.Percent() && most >= 50:
-		axis.High = 100 // the wall that such shares are seen against
+	case p.Kind == experiments.FigureNines:
+		q.Failing, q.Usual = true, axes.Nines
+	case p.rare(measures):
+		q.IsRare = true
+	default:
+		q.Failing = mayFail && hasOffered
 	}
-	return axis
+	switch {
+	case u == experiments.Chance && q.Failing:
+		event := common(measures).Args["event"]
+		q.Label, q.TableLabel = p.say("Probability of no {1}", p.style.Rename(cmp.Or(event, "outage"))), "runs without "+event
+	case u == experiments.Chance && q.IsRare:
+		q.TableLabel = "probability of " + strings.TrimPrefix(q.TableLabel, "runs with ")
+	case u == experiments.Recovery:
+		q.Edge = p.style.Rename(p.say("no end observed"))
+	case u == experiments.Share && !hasOffered:
+		q.Edge = p.style.Rename(p.say("in all runs"))
+	}
+	return q
 }
 
-// ends returns the least and the largest of some estimates. Of what is only
-// known to be longer than something, that counts; a chance of 0 is a bound, and
-// has its place on every axis.
-func ends(all []plots.Estimate, u experiments.Unit) (least, most float64) {
-	least, most = math.Inf(1), math.Inf(-1)
-	for _, e := range all {
-		value := e.Value
-		if math.IsInf(value, 1) {
-			value = e.Low
-		}
-		if !math.IsNaN(value) && (value != 0 || u != experiments.Chance) {
-			least, most = min(least, value), max(most, value)
+// rare tells whether some measure has a computed value that is too small for per cent, or
+// too long for a duration.
+func (p *picture) rare(measures []experiments.Expression) bool {
+	const leastPercent, longest = 1e-4, float64(100 * 365 * 24 * time.Hour)
+	for _, v := range p.artist.Variants {
+		for _, e := range measures {
+			if m, _ := v.Metric(e.Text); m.Computed && (m.Interval.Value < leastPercent || m.Interval.Value > longest) {
+				return true
+			}
 		}
 	}
-	return least, most
+	return false
 }
 
 // expressions returns the measures of those names that have a value somewhere.
@@ -105,7 +119,3 @@ func methods(all []method.Method) string {
 	}
 	return ""
 }
-
-// wide is the ratio of the largest to the smallest value from which on equal
-// factors, not equal steps, tell the values apart.
-const wide = 100

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/compare"
@@ -66,23 +67,22 @@ func (p *picture) compared(f facet, measures []experiments.Expression) differing
 		bases[p.at(base, p.X)] = base
 	}
 	for _, point := range f.points {
-		variant := p.at(point, byVariant)
-		if variant == p.Baseline {
+		if p.at(point, byVariant) == p.Baseline {
 			continue
 		}
 		base, ok := bases[p.at(point, p.X)]
 		if !ok {
 			continue
 		}
-		if p.X != "" {
-			variant += ", " + p.label(point, []string{p.X}, report.ShortPath)
-		}
 		for _, m := range measures {
 			first, second := p.quantities(base, m.Text), p.quantities(point, m.Text)
 			a, _ := p.artist.Variants[base].Metric(m.Text)
 			b, _ := p.artist.Variants[point].Metric(m.Text)
 			if c := compare.Metrics(a, b, first, second, true); !math.IsNaN(c.Difference.Value) {
-				d.names = append(d.names, name(variant, m, measures))
+				dimensions := []string{byVariant, p.X}
+				of := p.seriesAt(point, dimensions)
+				of.Part, of.PartWords = apart(m, measures), p.style.Apart(m, measures)
+				d.names = append(d.names, p.style.Series(name(p.label(point, dimensions, report.ShortPath), m, measures), of))
 				d.comparisons = append(d.comparisons, c)
 			}
 		}
@@ -94,7 +94,7 @@ func (p *picture) compared(f facet, measures []experiments.Expression) differing
 func (p *picture) difference(d differing, of int) {
 	s := sheet{
 		facet: d.facet, what: short(d.measures), lines: d.names, runs: p.Replications,
-		title: headline(d.measures) + fmt.Sprintf(" compared with %q", p.Baseline),
+		title: p.say("{1} compared with {2}", p.headline(d.measures), p.style.Name(p.Baseline)),
 	}
 	largest := 0.0
 	for _, c := range d.comparisons {
@@ -102,12 +102,12 @@ func (p *picture) difference(d differing, of int) {
 	}
 	unit := d.measures[0].Unit()
 	scale := report.ScaleOf(d.measures[0], largest)
-	what := label(d.measures)
+	shown := ""
 	switch {
 	case unit.Percent() && scale.Factor != 1:
-		what += ", " + percentagePoints
+		shown = "percentage points"
 	case unit.Time():
-		what += "," + scale.Unit
+		shown = strings.TrimSpace(scale.Unit)
 	}
 	var rows []plots.Difference
 	for i, one := range d.comparisons {
@@ -124,6 +124,7 @@ func (p *picture) difference(d differing, of int) {
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Differences{
 		Title: title, Caption: caption, Provenance: origin,
-		Label: what, Baseline: p.Baseline, Rows: rows,
+		Label: joined([]string{label(d.measures), shown}, ", "), Baseline: p.Baseline, Rows: rows,
+		Shown: joined([]string{p.say("{1}: difference from {2}", p.headline(d.measures), p.style.Name(p.Baseline)), shown}, ", "),
 	})
 }

@@ -3,9 +3,9 @@ package figures
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
 	"nines/plots"
 	"nines/sim/words"
 )
@@ -42,9 +42,9 @@ func (p *picture) distribution(f facet) {
 			if len(all.buckets) == 0 {
 				continue
 			}
-			tally := plots.Tally{Name: name(p.line(point), one.Expression, measures), Counts: all.counts()}
+			tally := plots.Tally{Name: p.line(point, nil, one.Expression, measures), Counts: all.counts()}
 			if _, load := unloaded(one.Expression); p.By == byLoad && len(rests) == 1 {
-				tally.Name = load
+				tally.Name = p.loadLine(load)
 			}
 			for _, count := range tally.Counts {
 				values += count.Count
@@ -55,12 +55,19 @@ func (p *picture) distribution(f facet) {
 	if len(tallies) == 0 {
 		return
 	}
-	for i := range measures {
-		measures[i].Args = maps.Clone(measures[i].Args)
-		measures[i].Args["percentile"] = " " // all of them are drawn
-	}
-	s.title = "Distribution of " + strings.Join(short(measures), ", ") + p.byAxis()
+	measures = withoutPercentile(measures)
+	s.title = p.say("Distribution of {1}", chart.MidSentence(p.headline(measures)))
 	s.caption = []string{words.Grouped(values) + " values, pooled over all runs."}
 	title, caption, origin := p.heading(s)
-	p.add(s, plots.Distribution{Title: title, Caption: caption, Provenance: origin, Label: label(measures), Tallies: tallies})
+	p.add(s, plots.Distribution{Title: title, Caption: caption, Provenance: origin, Label: p.headline(measures), Tallies: tallies})
+}
+
+// withoutPercentile returns measures that stand for all their values, as those of a distribution do.
+func withoutPercentile(measures []experiments.Expression) []experiments.Expression {
+	measures = slices.Clone(measures)
+	for i := range measures {
+		measures[i].Args = maps.Clone(measures[i].Args)
+		measures[i].Args["percentile"] = " "
+	}
+	return measures
 }

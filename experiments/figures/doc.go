@@ -37,22 +37,21 @@
 // when they strike. Where that is drawn, each run has its own times, and a
 // shade would be that of one run only: they are named instead.
 //
-// Nines are computed from what failed, never from one minus what did not. No
-// failure at all is an open bound (3/n), not infinitely many nines.
-//
-// Times between failures, and values that differ by a factor of 100, stand on a
-// logarithmic axis. Shares do not: nines tell them apart. What is only known to
-// be longer than something is an open triangle at that bound.
+// A curve has the values and the intervals of the summary. Where nothing failed, that
+// is 100 %. The bound of about 3/n is about runs, not requests, so only the table has it.
 //
 // Differences are paired by replication, and those of one picture are a family
 // (Holm 1979).
 //
 // # Axes and words
 //
-// The values of an axis stand by size if all are times, shares, rates, sizes or numbers.
-// Distributions stand at their means, unless two means are equal or one is infinite. Anything
-// else is a name. An author's labels (experiments.Labels) replace the usual words, in the
-// picture and in its table.
+// The values of an axis stand by size if all are times, shares, rates, sizes, numbers or counts of
+// machines. Distributions stand at their means, unless two means are equal or one is infinite.
+// Anything else is a name. Each scale suits its values, unless the author chooses one
+// (experiments.View).
+//
+// A picture has words, such as "Partition length (s)". Its table has the names of the scenario,
+// because scripts read it. An author's labels (experiments.Labels) replace both.
 //
 // # Tasks and routes
 //

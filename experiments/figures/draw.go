@@ -10,6 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
@@ -31,6 +33,9 @@ type Missing struct {
 	Number int // of the figure in the scenario, from 1
 	Kind   string
 	Why    string
+	// IsRefused says that the values do not allow the scale or the range that was asked for. The
+	// figure is drawn with the usual ones.
+	IsRefused bool
 }
 
 // Remarks says what is missing, each reason once.
@@ -40,7 +45,11 @@ func Remarks(missing []Missing) (remarks []string) {
 		for _, m := range alike {
 			which = words.Once(which, fmt.Sprintf("%d (%s)", m.Number, m.Kind))
 		}
-		remarks = append(remarks, words.Agree(len(which), "figure ", "figures ")+strings.Join(which, ", ")+": "+alike[0].Why)
+		remark := words.Agree(len(which), "figure ", "figures ") + strings.Join(which, ", ") + ": " + alike[0].Why
+		if alike[0].IsRefused {
+			remark += " (drawn with the usual scale and range)"
+		}
+		remarks = append(remarks, remark)
 	}
 	return remarks
 }
@@ -48,20 +57,25 @@ func Remarks(missing []Missing) (remarks []string) {
 // Draw draws what the scenario asks for, in its order, and says what of it
 // these runs do not show. It depends on the runs alone: what is drawn from a
 // results folder is the same to the byte. A figure without a kind only takes a number.
-func Draw(r *run.Result) (drawn []Drawn, missing []Missing) { return drawWith(r, nil) }
+func Draw(r *run.Result) (drawn []Drawn, missing []Missing) {
+	return drawWith(r, language.English, nil)
+}
 
-// drawWith is Draw with display names; see DrawNamed.
-func drawWith(r *run.Result, display map[string]string) (drawn []Drawn, missing []Missing) {
-	a := &artist{Result: r, display: display, hash: document.Hash(r.File.Tree)[:hashLength], names: make(map[string]bool), renamed: make(map[string]bool)}
+// drawWith is Draw in a language, and with display names; see DrawNamed.
+func drawWith(r *run.Result, l language.Language, display map[string]string) (drawn []Drawn, missing []Missing) {
+	a := &artist{Result: r, study: chart.NewStudy(r.File, l), hash: document.Hash(r.File.Tree)[:hashLength], names: make(map[string]bool)}
 	if slices.ContainsFunc(r.File.Figures, func(f experiments.Figure) bool { return f.Title != "" }) {
 		a.caveats, _ = report.Caveats(r).Split() // only on demand, because it may repeat first runs
 	}
 	var pictures []*picture
 	for i, figure := range r.File.Figures {
-		if p := (&picture{artist: a, Figure: figure, number: i + 1}); p.Kind != "" {
-			p.draw()
-			pictures = append(pictures, p)
+		if figure.Kind == "" {
+			continue
 		}
+		labels := chart.Overridden(experiments.Figure{Labels: experiments.Labels{Names: display}}, figure).Labels
+		p := &picture{artist: a, Figure: figure, style: a.study.Style(labels, figure.View), number: i + 1}
+		p.draw()
+		pictures = append(pictures, p)
 	}
 	for _, p := range pictures {
 		p.unused()
@@ -76,10 +90,9 @@ const hashLength = 8
 type artist struct {
 	*run.Result
 	hash    string
-	display map[string]string // display names, by name
-	names   map[string]bool   // of files, taken
-	renamed map[string]bool   // names that an author has replaced
-	caveats caveat.List       // that could overturn what a title says
+	study   *chart.Study
+	names   map[string]bool // of files, taken
+	caveats caveat.List     // that could overturn what a title says
 	drawn   []Drawn
 	missing []Missing
 }
@@ -88,9 +101,9 @@ type artist struct {
 type picture struct {
 	*artist
 	experiments.Figure
-	number   int
-	isDrawn  bool
-	labelled []string // the usual labels of its axes of y, in order
+	number  int
+	isDrawn bool
+	style   *chart.Style
 }
 
 // draw finds out what sheets the picture takes, and fills each.
@@ -117,13 +130,30 @@ func (p *picture) draw() {
 	case experiments.FigureRoutes:
 		p.firstRuns("bytes", p.routes)
 	}
+	for _, why := range p.style.Refusals {
+		p.missing = append(p.missing, Missing{Number: p.number, Kind: p.Kind, Why: why, IsRefused: true})
+	}
 	if !p.isDrawn && !slices.ContainsFunc(p.missing, func(m Missing) bool { return m.Number == p.number }) {
 		p.miss("not drawn, because no run has a value of " + strings.Join(p.Y, " or "))
 	}
 }
 
 func (p *picture) miss(why string) {
-	p.missing = append(p.missing, Missing{p.number, p.Kind, why})
+	p.missing = append(p.missing, Missing{Number: p.number, Kind: p.Kind, Why: why})
+}
+
+// unused remarks on labels that a picture has no place for. Figures may share their names,
+// so a name is in vain only if no figure has it.
+func (p *picture) unused() {
+	if !p.isDrawn {
+		return
+	}
+	if axes := p.style.UprightAxes(); len(p.Labels.Y) > axes {
+		p.miss(fmt.Sprintf("y-label has %d labels, for %s", len(p.Labels.Y), words.Agree(axes, "1 axis", fmt.Sprint(axes, " axes"))))
+	}
+	if names := p.study.Unused(p.Labels.Names); len(names) > 0 {
+		p.miss("nothing that is drawn is called " + words.List(words.Quoted(names), "or") + ", so it is not renamed")
+	}
 }
 
 // undrawable tells why these runs cannot show a picture at all.
@@ -145,40 +175,49 @@ type sheet struct {
 	what  []string // measures in short, for the file's name
 	title string   // where the scenario gives none
 	lines []string // names of what is compared
+	// sentence is the title in English, where the lines are sentences. DrawNamed translates them with it.
+	sentence string
 
-	caption []string        // sentences
-	methods []method.Method // of the intervals
-	runs    int64           // behind each value
-	nines   bool            // shares are drawn as nines
+	caption   []string        // sentences
+	methods   []method.Method // of the intervals
+	hasSpread bool            // some value is not exact
+	runs      int64           // behind each value
 }
 
 // heading returns the title of a sheet, its caption, and where its numbers come
 // from.
 func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenance) {
-	title = cmp.Or(p.Title, p.rename(s.title))
-	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 { // a lesson's title may state its result
-		s.caption = append([]string{"The results differ from the original lesson's, so the title may not hold."}, s.caption...)
+	origin = plots.Provenance{N: int(s.runs), Method: methods(s.methods), Seed: p.Seed, Scenario: p.File.BaseName(), Hash: p.hash}
+	if s.runs == 0 && !s.hasSpread && s.methods != nil { // there are no intervals to speak of
+		origin.Method = "computed: " + method.Display(method.Caption(s.methods))
 	}
-	if p.Title != "" && len(p.caveats) > 0 { // an author's title may state a verdict
-		s.caption = append([]string{p.caveats[0].Statement()}, s.caption...)
+	var doubts []string // an author's title may state a result
+	if p.Title != "" && len(p.caveats) > 0 {
+		doubts = append(doubts, p.caveats[0].Statement())
 	}
-	if s.facet.label != "" {
-		title += ": " + p.rename(s.facet.label)
+	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 {
+		doubts = append(doubts, "The results differ from the original lesson's, so the title may not hold.")
 	}
-	return title, joined(s.caption, " "), plots.Provenance{
-		N: int(s.runs), Method: methods(s.methods), Seed: p.Seed, Scenario: p.File.BaseName(), Hash: p.hash,
-	}
+	origin.Caveat, title = joined(doubts, " "), cmp.Or(p.style.Language.Text(p.Title), s.title)
+	origin.Subset = chart.Capital(s.facet.words)
+	return title, joined(s.caption, " "), origin
 }
 
 // add names a sheet and keeps its figure.
 func (p *picture) add(s sheet, figure plots.Figure) {
-	title, caption, _ := p.heading(s)
-	alt := s.title
-	if named := joined(s.lines, ", "); named != "" {
-		alt += "; series: " + named
+	title, caption, origin := p.heading(s)
+	if origin.Subset != "" {
+		title = p.say("{1}: {2}", title, s.facet.words)
 	}
-	figure, p.isDrawn = Captioned(p.worded(figure), p.Labels), true
-	p.drawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: strings.TrimSpace(alt + ". " + caption), Figure: figure})
+	alt := p.say("{1}.", s.title)
+	if named := joined(p.style.AllWords(s.lines), "; "); named != "" {
+		alt = p.say("{1}; series: {2}.", s.title, named)
+	}
+	alt = joined([]string{alt, p.style.Language.Text(joined([]string{origin.Caveat, caption}, " "))}, " ")
+	if s.sentence != "" {
+		alt = joined([]string{s.sentence + "; series: " + joined(s.lines, ", ") + ".", origin.Caveat, caption}, " ")
+	}
+	p.drawn, p.isDrawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: alt, Figure: p.style.Apply(figure)}), true
 }
 
 // joined joins those texts that are not empty.

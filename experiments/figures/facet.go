@@ -23,6 +23,7 @@ const facetsMax = 20
 type facet struct {
 	points []int    // numbers in the plan, in order
 	label  string   // what tells them from other facets: "faults.cut.for=20s"
+	words  string   // the same for a title: "partition length 20 s"
 	also   []string // dimensions that tell its lines apart, beside what they are by
 }
 
@@ -33,6 +34,9 @@ func (p *picture) together(facets []facet, linesMax int) []facet {
 	var whole facet
 	for _, f := range facets {
 		whole.points = append(whole.points, f.points...)
+	}
+	if p.X != "" {
+		slices.Sort(whole.points) // the lines of a variant stand together in the legend
 	}
 	for _, dimension := range append([]string{byVariant}, p.axes()...) {
 		shown := append([]string{p.By, p.X}, whole.also...)
@@ -46,29 +50,27 @@ func (p *picture) together(facets []facet, linesMax int) []facet {
 	return []facet{whole}
 }
 
-// group is the points of one line.
-type group struct {
-	name   string
-	points []int
-}
-
 // groups parts the points of a facet by what has a line of its own.
-func (p *picture) groups(f facet) (groups []group) {
+func (p *picture) groups(f facet) [][]int {
 	lines := append([]string{p.By}, f.also...)
-	for _, points := range grouped(f.points, func(point int) string { return p.place(point, lines) }) {
-		groups = append(groups, group{p.line(points[0], f.also...), points})
-	}
-	return groups
+	return grouped(f.points, func(point int) string { return p.place(point, lines) })
 }
 
-// all returns the points of the variants that the figure shows.
+// all returns the points of the variants that the figure shows. A variant that lacks the axis X is a
+// level line in a curve, unless an axis of its own would make many lines of it.
 func (p *picture) all() (points []int) {
 	for point := range p.artist.Variants {
-		if p.Shows(p.at(point, byVariant)) {
+		lacksX := p.X != "" && p.at(point, p.X) == ""
+		if p.Shows(p.at(point, byVariant)) && !(lacksX && p.hasOwnAxis(point)) {
 			points = append(points, point)
 		}
 	}
 	return points
+}
+
+// hasOwnAxis tells whether a point has an axis that not all variants have.
+func (a *artist) hasOwnAxis(point int) bool {
+	return slices.ContainsFunc(a.File.Study.Axes, func(axis experiments.Axis) bool { return axis.Variants != nil && a.at(point, axis.Path) != "" })
 }
 
 // scenario returns what is run at a point.
@@ -141,7 +143,7 @@ func (p *picture) facets(shown ...string) (facets []facet) {
 		}
 	}
 	for _, points := range grouped(p.all(), func(point int) string { return p.place(point, divided) }) {
-		facets = append(facets, facet{points: points, label: p.label(points[0], divided, report.ShortPath)})
+		facets = append(facets, facet{points: points, label: p.label(points[0], divided, report.ShortPath), words: p.style.Words(p.seriesAt(points[0], divided))})
 	}
 	if more := len(facets) - facetsMax; more > 0 {
 		p.miss(fmt.Sprintf("only the first %d of %d sheets are drawn", facetsMax, len(facets)))

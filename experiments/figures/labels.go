@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/report"
+	"nines/experiments/internal/present/chart"
 	"nines/nodes"
 	"nines/sim/words"
 )
 
-// What stands in a figure is said in words, with a unit. Measures are written as in
-// a scenario only where the figure is to be found again: in files and tables.
+// A picture has words, which package chart chooses. Its table and the name of its file have the names
+// of the scenario, which this file composes, because scripts read them.
 
 // named puts the unit of shares behind a label. Times have theirs from the figure, and
 // the labels of plain numbers hold it.
@@ -23,7 +23,7 @@ func named(label string, u experiments.Unit) string {
 	return label
 }
 
-// label says what some measures of one axis are, without the unit of shares and times.
+// label says in a table what some measures of one axis are, without the unit of shares and times.
 func label(measures []experiments.Expression) string {
 	first := measures[0]
 	alike := func(m experiments.Expression) bool { return m.Measure == first.Measure }
@@ -50,7 +50,7 @@ func label(measures []experiments.Expression) string {
 // and the like in the place of those that differ.
 func common(measures []experiments.Expression) experiments.Expression {
 	m := measures[0]
-	args := make(experiments.Arguments)
+	args := experiments.Arguments{"percentile": m.Args["percentile"]} // withoutPercentile sets it for any measure
 	for _, arg := range m.Measure.Args {
 		args[arg.Name] = m.Args[arg.Name]
 		switch differs := unlike(measures, arg.Name); {
@@ -107,22 +107,53 @@ func short(measures []experiments.Expression) (names []string) {
 	return names
 }
 
-// titleNames is like short, but calls the measure yield by its common name.
-func titleNames(measures []experiments.Expression) []string {
-	names := short(measures)
-	if i := slices.Index(names, "yield"); i >= 0 {
-		names[i] = "availability"
+// headline says in words what some measures of one axis are, without the unit of shares and times.
+func (p *picture) headline(measures []experiments.Expression) string {
+	if len(short(measures)) == 1 {
+		return p.style.Measure(common(measures), measures)
 	}
-	return names
+	switch u := measures[0].Unit(); {
+	case u == experiments.Judgement:
+		return p.say("Runs that fail the check")
+	case u == experiments.Chance:
+		return p.say("Probability")
+	case strings.Contains(label(measures), ","): // they count different things, which their names say
+		return p.say("Number")
+	}
+	return chart.Capital(p.style.Language.Text(label(measures)))
 }
 
-// headline begins a title with some measures.
-func headline(measures []experiments.Expression) string {
-	text := strings.Join(short(measures), ", ")
-	if len(text) == len(measures[0].Measure.Name) || measures[0].Unit() == experiments.Judgement {
-		text = label(measures)
+// say translates a text, and fills in its placeholders {1}, {2} and so on.
+func (p *picture) say(english string, values ...string) string {
+	return p.style.Language.Format(english, values...)
+}
+
+// against returns a title of the usual labels of two axes, or of the author's.
+func (p *picture) against(y, x string) string {
+	if len(p.Labels.Y) == 1 && len(p.Y) == 1 {
+		y = p.style.Language.Text(p.Labels.Y[0])
 	}
-	return words.Capital(text)
+	return p.say("{1} against {2}", y, chart.MidSentence(cmp.Or(p.style.Language.Text(p.Labels.X), x)))
+}
+
+// titleBy adds to a title what the lines or bars are.
+func (p *picture) titleBy(title string) string {
+	if p.By == byVariant || p.By == byLoad {
+		return p.say("{1} by variant", title)
+	}
+	return p.say("{1} by {2}", title, p.style.AxisLabel(p.By))
+}
+
+// seriesAt returns what a point is in some of its dimensions.
+func (a *artist) seriesAt(point int, dimensions []string) (s chart.Series) {
+	for _, d := range dimensions {
+		if value := a.at(point, d); d == byVariant {
+			s.Variant = value
+		} else if value != "" {
+			s.Settings = append(s.Settings, experiments.Setting{Path: d, Text: value})
+		}
+	}
+	return s
 }
 
 // label names a point by some of its dimensions, each as long as called has it.
@@ -138,19 +169,27 @@ func (a *artist) label(point int, dimensions []string, called func(path string) 
 	return joined(words, ", ")
 }
 
-// line names the line that a point is on: by a variant, or by the last two steps of a
-// path, as "db.replicas=3", for there is little room.
-func (p *picture) line(point int, also ...string) string {
-	return p.label(point, append([]string{p.By}, also...), func(path string) string {
-		steps := strings.Split(path, ".")
-		return strings.Join(steps[max(0, len(steps)-2):], ".")
-	})
+// lastSteps shortens a path to its last two steps, as "db.replicas".
+func lastSteps(path string) string {
+	steps := strings.Split(path, ".")
+	return strings.Join(steps[max(0, len(steps)-2):], ".")
 }
 
-// byAxis says in a title what the lines are, where they are no names.
-func (p *picture) byAxis() string {
-	if p.By == byVariant || p.By == byLoad {
-		return ""
-	}
-	return " by " + report.ShortPath(p.By)
+// group names the line that a point is on, by what the figure has lines of and by some other dimensions.
+func (p *picture) group(point int, also []string) string {
+	dimensions := append([]string{p.By}, also...)
+	return p.style.Series(p.label(point, dimensions, lastSteps), p.seriesAt(point, dimensions))
+}
+
+// line is group for one of some measures.
+func (p *picture) line(point int, also []string, m experiments.Expression, measures []experiments.Expression) string {
+	dimensions := append([]string{p.By}, also...)
+	of := p.seriesAt(point, dimensions)
+	of.Part, of.PartWords = apart(m, measures), p.style.Apart(m, measures)
+	return p.style.Series(name(p.label(point, dimensions, lastSteps), m, measures), of)
+}
+
+// loadLine names the line of a workload.
+func (p *picture) loadLine(load string) string {
+	return p.style.Series(load, chart.Series{Part: load, PartWords: p.style.Loads(load)})
 }

@@ -1,15 +1,24 @@
 package figures
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strings"
-	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/plots"
+)
+
+// linesMax and barsMax are how many lines, or bars, a sheet takes that might be
+// several.
+const (
+	linesMax = 9
+	barsMax  = 24
 )
 
 // measured draws measures with their intervals: as curves, as nines or as
@@ -22,7 +31,7 @@ func (p *picture) measured() {
 	for _, f := range p.together(p.facets(p.By, p.X), most) {
 		for _, measures := range p.alike(f.points) {
 			switch {
-			case p.Kind == experiments.FigureBars && !p.rare(measures): // bars have no logarithmic axis
+			case p.Kind == experiments.FigureBars && !p.rare(measures): // their table has other units
 				p.bars(f, measures)
 			case p.X == "":
 				p.columns(f, measures)
@@ -33,212 +42,180 @@ func (p *picture) measured() {
 	}
 }
 
-// rare tells whether some measure has a computed value that is too small for per cent, or
-// too long for a duration.
-func (p *picture) rare(measures []experiments.Expression) bool {
-	for _, v := range p.artist.Variants {
-		for _, e := range measures {
-			if m, _ := v.Metric(e.Text); m.Computed && (m.Interval.Value < 1e-4 || m.Interval.Value > 100*year) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-const year = float64(365 * 24 * time.Hour)
-
-// rareAxis returns a logarithmic axis of plain chances, or of years, and the factor from the
-// base unit. It converts the lines.
-func rareAxis(measures []experiments.Expression, lines []plots.Line) (axis plots.Axis, factor float64) {
-	axis, factor = plots.Axis{Label: "share of " + label(measures), Scale: plots.Logarithmic}, 1
-	if measures[0].Unit().Time() {
-		axis.Label, factor = label(measures)+", "+inYears, 1/year
-	}
-	by := factor / factorOf(measures[0].Unit())
-	for _, line := range lines {
-		for i := range line.Points {
-			y := &line.Points[i].Y
-			y.Value, y.Low, y.High = y.Value*by, y.Low*by, y.High*by
-		}
-	}
-	return axis, factor
-}
-
-// linesMax and barsMax are how many lines, or bars, a sheet takes that might be
-// several.
-const (
-	linesMax = 9
-	barsMax  = 24
-)
-
 // alike groups the measures that can share an axis.
 func (p *picture) alike(points []int) [][]experiments.Expression {
 	return grouped(p.expressions(p.Y, points), axisUnit)
 }
 
+// mark is one measure at one point of the study, and its place along the lower axis.
+type mark struct {
+	x       float64
+	point   int
+	measure experiments.Expression
+}
+
+// trace is the marks of one line.
+type trace struct {
+	name  string
+	marks []mark
+}
+
 // curve draws measures against an axis of the study.
 func (p *picture) curve(f facet, measures []experiments.Expression) {
-	along := p.studyAxis(f.points, p.X)
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + " against " + along.name + p.byAxis(), nines: p.byNines(f, measures)}
-	s.caption = []string{along.caption}
-	var lines []plots.Line
-	for _, g := range p.groups(f) {
+	values := slices.DeleteFunc(p.values(f.points, p.X), func(value string) bool { return value == "" })
+	if len(values) == 0 {
+		return
+	}
+	along := p.style.Along(p.X, values)
+	var traces []trace
+	for _, points := range p.groups(f) {
 		for _, m := range measures {
-			line := plots.Line{Name: name(g.name, m, measures)}
-			for _, point := range p.ordered(g.points, p.X, along) {
-				if e, ok := p.value(&s, point, m); ok {
-					line.Points = append(line.Points, plots.Sample{X: along.place[p.at(point, p.X)], Y: e})
+			t := trace{name: p.line(points[0], f.also, m, measures)}
+			for _, point := range points {
+				x, hasAxis := along.Places[p.at(point, p.X)]
+				if !hasAxis {
+					x = math.NaN() // a level line
 				}
+				t.marks = append(t.marks, mark{x, point, m})
 			}
-			if len(line.Points) > 0 {
-				lines, s.lines = append(lines, line), append(s.lines, line.Name)
-			}
+			slices.SortStableFunc(t.marks, func(a, b mark) int { return cmp.Compare(a.x, b.x) })
+			traces = append(traces, t)
 		}
 	}
-	p.lines(s, measures, along.axis, lines)
+	title := p.against(p.headline(measures), p.style.AxisLabel(p.X))
+	p.lines(sheet{facet: f, title: title, caption: []string{along.Remark}}, measures, along.Axis, traces)
 }
 
 // columns draws measures without an axis: one above the other what has a line
 // elsewhere, a column a measure.
 func (p *picture) columns(f facet, measures []experiments.Expression) {
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + " by " + report.ShortPath(p.By), nines: p.byNines(f, measures)}
-	var axis plots.Axis
-	for _, m := range measures {
-		axis.Categories = append(axis.Categories, apart(m, measures))
+	axis := plots.Axis{Names: make(map[float64]string)}
+	for i, m := range measures {
+		axis.Categories, axis.Names[float64(i)] = append(axis.Categories, apart(m, measures)), p.style.Apart(m, measures)
 	}
-	var lines []plots.Line
-	for _, g := range p.groups(f) {
-		line := plots.Line{Name: g.name}
+	var traces []trace
+	for _, points := range p.groups(f) {
+		t := trace{name: p.group(points[0], f.also)}
 		for i, m := range measures {
-			for _, point := range g.points {
-				if e, ok := p.value(&s, point, m); ok {
-					line.Points = append(line.Points, plots.Sample{X: float64(i), Y: e})
-				}
-			}
+			t.marks = append(t.marks, mark{float64(i), points[0], m})
 		}
-		if len(line.Points) > 0 {
-			lines, s.lines = append(lines, line), append(s.lines, line.Name)
-		}
+		traces = append(traces, t)
 	}
-	p.lines(s, measures, axis, lines)
+	p.lines(sheet{facet: f, title: p.titleBy(p.headline(measures))}, measures, axis, traces)
 }
 
-// byNines tells whether measures are drawn as nines: if that was asked for, or if some
-// share of what was offered is 99 % or more, where equal steps tell nothing apart. What
-// never failed has no place among nines, only a bound: beside shares that equal steps do
-// tell apart, it stands at 100 %.
-func (p *picture) byNines(f facet, measures []experiments.Expression) bool {
-	var near, perfect, lower bool
-	for _, m := range measures {
-		for _, point := range f.points {
-			metric, ok := p.artist.Variants[point].Metric(m.Text)
-			switch value := metric.Interval.Value; {
-			case !ok || !m.Measure.Offered:
-			case value == 1:
-				perfect = true
-			case value >= 0.99:
-				near = true
-			default:
-				lower = true
-			}
+// lines adds a sheet of lines. A point without a value leaves a gap.
+func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis, traces []trace) {
+	s.what, s.runs = short(measures), p.Replications
+	q := p.quantity(measures, true)
+	figure := plots.Curve{X: x}
+	var all []plots.Estimate
+	traces = slices.DeleteFunc(traces, func(t trace) bool { return !slices.ContainsFunc(t.marks, p.has) })
+	for _, t := range traces {
+		line := plots.Line{Name: t.name}
+		for _, m := range t.marks {
+			e, _ := p.value(&s, m, q)
+			line.Points, all = append(line.Points, plots.Sample{X: m.x, Y: e}), append(all, e)
+		}
+		figure.Lines, s.lines = append(figure.Lines, line), append(s.lines, t.name)
+	}
+	y := p.style.Y(q, all)
+	for _, line := range figure.Lines {
+		for k := range line.Points {
+			line.Points[k].Y = y.Drawn(line.Points[k].Y)
 		}
 	}
-	return p.Kind == experiments.FigureNines || near || perfect && !lower
+	figure.Y = y.Axis
+	figure.References = atMarks(traces, func(m mark) float64 { return y.Drawn(plots.Estimate{Value: p.reference(m, q)}).Value })
+	if q.Failing && measures[0].Unit() != experiments.Chance {
+		figure.RunBounds = atMarks(traces, p.runBound)
+	}
+	figure.Title, figure.Caption, figure.Provenance = p.heading(s)
+	p.add(s, figure)
 }
 
-// goal returns what is expected of a measure at least, if it stands alone.
-func (p *picture) goal(measures []experiments.Expression) (value float64, text string) {
-	for _, v := range p.artist.Variants {
-		for _, x := range v.Expectations {
-			if len(measures) == 1 && x.Expression.Text == measures[0].Text && strings.HasPrefix(x.Relation, ">") && measures[0].Unit() != experiments.Chance {
-				return x.Value, x.Text
-			}
+// atMarks returns a number for each mark of some lines, or nil if all are NaN.
+func atMarks(traces []trace, number func(mark) float64) (all [][]float64) {
+	isEmpty := true
+	for _, t := range traces {
+		var numbers []float64
+		for _, m := range t.marks {
+			numbers = append(numbers, number(m))
+			isEmpty = isEmpty && math.IsNaN(numbers[len(numbers)-1])
 		}
+		all = append(all, numbers)
 	}
-	return 0, ""
-}
-
-// lines adds a sheet of lines, as nines or as they are.
-func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis, lines []plots.Line) {
-	var y plots.Axis
-	factor := factorOf(measures[0].Unit())
-	switch {
-	case !s.nines && p.rare(measures):
-		y, factor = rareAxis(measures, lines)
-	case !s.nines:
-		y = axisOf(measures, estimates(lines))
-	case measures[0].Unit() == experiments.Chance:
-		y = plots.Axis{Label: "runs without " + common(measures).Args["event"], Scale: plots.Nines}
-	default:
-		y = plots.Axis{Label: label(measures), Scale: plots.Nines}
-	}
-	if goal, text := p.goal(measures); text != "" {
-		y.Goal = goal * factor
-		if s.nines {
-			y.Goal = 1 - goal
-		}
-		s.caption = append(s.caption, "The dashed line is the goal: "+text+".")
-	}
-	title, caption, origin := p.heading(s)
-	p.add(s, plots.Curve{Title: title, Caption: caption, Provenance: origin, X: x, Y: y, Lines: lines})
-}
-
-// estimates returns the values of some lines.
-func estimates(lines []plots.Line) (all []plots.Estimate) {
-	for _, l := range lines {
-		for _, s := range l.Points {
-			all = append(all, s.Y)
-		}
+	if isEmpty {
+		return nil
 	}
 	return all
 }
 
-// value returns what a figure shows of a measure at a point. What is only known
-// to be longer than something is no bar, and is told below.
-func (p *picture) value(s *sheet, point int, m experiments.Expression) (plots.Estimate, bool) {
-	metric, ok := p.artist.Variants[point].Metric(m.Text)
-	if !ok {
-		return plots.Estimate{}, false
-	}
-	if s.nines {
-		i := p.unavailability(point, metric)
-		s.methods = append(s.methods, i.How())
-		return estimate(i, experiments.Share, 1), true
-	}
-	if math.IsInf(metric.Interval.Value, 1) && p.Kind == experiments.FigureBars {
-		value, _, _ := report.Told(metric)
-		s.caption = append(s.caption, joined([]string{p.Result.Variants[point].Name(), m.Text}, ": ")+" is "+value+".")
-		return plots.Estimate{}, false
-	}
-	s.methods = append(s.methods, metric.Interval.How())
-	return estimate(metric.ByRuns(), m.Unit(), factorOf(m.Unit())), true
+// has tells whether some run has a value for a mark.
+func (a *artist) has(m mark) bool {
+	_, ok := a.Variants[m.point].Metric(m.measure.Text)
+	return ok
 }
 
-// unavailability pools what was not served. It is not one minus what was,
-// which would lose the last digits of many nines. Where nothing failed, its
-// upper end is the bound that this proves.
-func (p *picture) unavailability(point int, m run.Metric) stats.Interval {
-	switch isChance := m.Expression.Unit() == experiments.Chance; {
-	case isChance && m.Interval.Value == 0:
-		return stats.Unfailed(m.Runs, run.Confidence)
-	case isChance: // the share of runs in which something happened
-		return m.Interval
+// reference returns what the scenario's first formula for a measure gives at a point, or NaN.
+func (p *picture) reference(m mark, q chart.Quantity) float64 {
+	for _, r := range p.scenario(m.point).References {
+		if r.Measure != m.measure.Text {
+			continue
+		}
+		if q.Failing && m.measure.Unit() != experiments.Chance {
+			const places = 1e13 // the last bits of a formula differ between processors
+			return stats.Round(math.Round((1-r.Expected)*places) / places)
+		}
+		return stats.Round(r.Expected)
 	}
-	var nums, dens []float64
-	runs := int64(0)
-	for _, q := range p.quantities(point, m.Expression.Text) {
-		nums, dens = append(nums, float64(q.Den-q.Num)), append(dens, float64(q.Den))
-		if q.Den > 0 {
-			runs++
+	return math.NaN()
+}
+
+// runBound returns at most how many runs have a failure, as a share, where none had one. Elsewhere it is NaN.
+func (p *picture) runBound(m mark) float64 {
+	if metric, ok := p.artist.Variants[m.point].Metric(m.measure.Text); ok && metric.Interval.Value == 1 && !metric.Computed {
+		return stats.Round(stats.Unfailed(metric.Runs, run.Confidence).High)
+	}
+	return math.NaN()
+}
+
+// goal returns what all points are expected to reach, if one measure stands alone, and otherwise 0.
+func (p *picture) goal(measures []experiments.Expression) (goal float64) {
+	if len(measures) != 1 || measures[0].Unit() == experiments.Chance {
+		return 0
+	}
+	for _, point := range p.all() {
+		for _, x := range p.artist.Variants[point].Expectations {
+			if x.Expression.Text != measures[0].Text {
+				continue
+			}
+			// Lessons also expect that a poor design stays poor. That is no goal.
+			if !strings.HasPrefix(x.Relation, ">") || goal != 0 && x.Value != goal {
+				return 0
+			}
+			goal = x.Value
 		}
 	}
-	i := stats.RatioOfSums(nums, dens, run.Confidence)
-	if i.Value == 0 {
-		i = stats.Unfailed(runs, run.Confidence)
-		i.Low = 0
+	return goal
+}
+
+// value returns the value and the interval that the summary has for a mark, as a quantity wants them.
+func (p *picture) value(s *sheet, m mark, q chart.Quantity) (plots.Estimate, bool) {
+	metric, ok := p.artist.Variants[m.point].Metric(m.measure.Text)
+	if !ok {
+		return plots.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}, false
 	}
-	return i
+	s.methods = append(s.methods, metric.Interval.How())
+	i := metric.ByRuns()
+	if metric.Computed { // the runs are not behind it, so only the table counts them
+		s.runs, i.N = 0, cmp.Or(i.N, p.Replications)
+	}
+	s.hasSpread = s.hasSpread || !metric.Computed || !metric.Exact
+	if q.Failing && m.measure.Unit() != experiments.Chance {
+		i = i.Complement()
+	}
+	return estimate(i, m.measure.Unit(), 1), true
 }
 
 // quantities returns the values of a measure in the runs of a point, in order.
@@ -254,25 +231,32 @@ func (a *artist) quantities(point int, text string) (all []experiments.Quantity)
 	return all
 }
 
-// bars sets measures side by side.
+// bars sets measures side by side. What is only known to be longer than something is no bar, and is
+// told below.
 func (p *picture) bars(f facet, measures []experiments.Expression) {
-	u := measures[0].Unit()
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + " by " + report.ShortPath(p.By)}
-	var rows []plots.Row
-	for _, g := range p.groups(f) {
-		for _, point := range g.points {
-			for _, m := range measures {
-				if e, ok := p.value(&s, point, m); ok {
-					row := plots.Row{Name: name(g.name, m, measures), Value: e}
-					rows, s.lines = append(rows, row), append(s.lines, row.Name)
-				}
+	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: p.titleBy(p.headline(measures))}
+	q := p.quantity(measures, false)
+	q.AreBars, q.Goal = true, 0
+	var figure plots.Bars
+	var all []plots.Estimate
+	for _, point := range slices.Concat(p.groups(f)...) {
+		for _, m := range measures {
+			switch e, ok := p.value(&s, mark{point: point, measure: m}, q); {
+			case math.IsInf(e.Value, 1):
+				metric, _ := p.artist.Variants[point].Metric(m.Text)
+				value, _, _ := report.Told(metric)
+				s.caption = append(s.caption, joined([]string{p.Result.Variants[point].Name(), m.Text}, ": ")+" is "+value+".")
+			case ok:
+				row := plots.Row{Name: p.line(point, f.also, m, measures), Value: e}
+				figure.Rows, all, s.lines = append(figure.Rows, row), append(all, e), append(s.lines, row.Name)
 			}
 		}
 	}
-	axis := plots.Axis{Label: named(label(measures), u), Durations: u.Time()}
-	if u.Percent() && u != experiments.Chance { // of which there is little, as a rule
-		axis.High = 100
+	y := p.style.Y(q, all)
+	for i := range figure.Rows {
+		figure.Rows[i].Value = y.Drawn(figure.Rows[i].Value)
 	}
-	title, caption, origin := p.heading(s)
-	p.add(s, plots.Bars{Title: title, Caption: caption, Provenance: origin, Axis: axis, Rows: rows})
+	figure.Axis = y.Axis
+	figure.Title, figure.Caption, figure.Provenance = p.heading(s)
+	p.add(s, figure)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
 	"nines/plots"
 	"nines/sim/words"
 )
@@ -54,13 +55,15 @@ func (p *picture) within(m experiments.Expression, when phase) string {
 // plane draws one sheet.
 func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
 	what := short([]experiments.Expression{yield, wrong})
-	s := sheet{facet: f, what: what, runs: p.Replications, title: "Effect of fault " + strconv.Quote(p.Fault) + " on " + strings.Join(what, " and ") + p.byAxis()}
+	s := sheet{facet: f, what: what, runs: p.Replications}
+	served, untrue := p.headline([]experiments.Expression{yield}), p.headline([]experiments.Expression{wrong})
+	s.title = p.say("Effect of {1} on {2} and {3}", p.style.Fault(p.Fault), chart.MidSentence(served), chart.MidSentence(untrue))
 	var arrows []plots.Arrow
 	var silent, spared []string
 	for _, point := range f.points {
 		start, _, ok := p.position(&s, point, yield, wrong, before)
 		end, isSilent, struck := p.position(&s, point, yield, wrong, during)
-		arrow := plots.Arrow{Name: name(p.line(point), yield, []experiments.Expression{yield}), Before: start, During: end}
+		arrow := plots.Arrow{Name: p.line(point, nil, yield, []experiments.Expression{yield}), Before: start, During: end}
 		if !ok || !struck {
 			spared = append(spared, arrow.Name)
 			continue
@@ -79,12 +82,14 @@ func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
 	if len(spared) > 0 {
 		s.caption = append(s.caption, "Nothing was measured during "+strconv.Quote(p.Fault)+" in "+strings.Join(words.Quoted(spared), ", ")+".")
 	}
-	title, caption, origin := p.heading(s)
-	p.add(s, plots.Plane{
-		Title: title, Caption: caption, Provenance: origin, Arrows: arrows,
-		Before: string(before) + p.displayed(p.Fault), During: string(during) + p.displayed(p.Fault),
-		Yield: yield.Label(), Wrong: wrong.Measure.Name,
-	})
+	figure := plots.Plane{Arrows: arrows, Before: string(before) + p.Fault, During: string(during) + p.Fault, Yield: yield.Label(), Wrong: wrong.Measure.Name}
+	figure.Legend.Names = map[string]string{
+		figure.Yield:  served,
+		figure.Before: p.style.Rename(p.say("before {1}", p.style.Fault(p.Fault))),
+		figure.During: p.style.Rename(p.say("during {1}", p.style.Fault(p.Fault))),
+	}
+	figure.Title, figure.Caption, figure.Provenance = p.heading(s)
+	p.add(s, figure)
 }
 
 // position returns where a point is in a phase; ok is false if it has no such

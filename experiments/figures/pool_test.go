@@ -2,8 +2,10 @@ package figures
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +13,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/compare"
 	"nines/experiments/decode"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/systems"
@@ -37,7 +41,8 @@ func painted(t testing.TB, text string, o run.Options) *picture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &picture{artist: &artist{Result: r, hash: "00000000", names: map[string]bool{}}, Figure: f.Figures[0], number: 1}
+	a := &artist{Result: r, study: chart.NewStudy(f, language.English), hash: "00000000", names: map[string]bool{}}
+	return &picture{artist: a, Figure: f.Figures[0], style: a.study.Style(f.Figures[0].Labels, f.Figures[0].View), number: 1}
 }
 
 // The buckets of a time line make up the measure, over all runs; those of a
@@ -72,9 +77,8 @@ figures: [{kind: timeline, y: yield(left)}, {kind: distribution, y: latency(left
 	}
 }
 
-// Where nothing failed, what is drawn is the bound that this proves; elsewhere
-// what failed, to the last digit.
-func TestNinesAreComputedFromFailures(t *testing.T) {
+// Where nothing failed, that is drawn. The bound on the runs is no share of requests, and stands apart.
+func TestNinesAreThoseOfTheSummary(t *testing.T) {
 	p := painted(t, `
 faults: {cut: {partition: [A, B], at: 1s, for: 1s}}
 measure: {to: 3s}
@@ -82,16 +86,17 @@ study: {replications: 7}
 figures: [{kind: nines, y: [yield(left), yield(right)]}]
 `, run.Options{})
 	p.draw()
-	lines := p.drawn[0].Figure.(plots.Curve).Lines[0].Points
-	left, right := lines[0].Y, lines[1].Y
-	if right.Value != 0 || right.Low != 0 || right.High != stats.AtMost(0, 7, run.Confidence) {
-		t.Errorf("no failure in 7 runs is %+v", right)
+	curve := p.drawn[0].Figure.(plots.Curve)
+	left, right := curve.Lines[0].Points[0].Y, curve.Lines[0].Points[1].Y
+	if right.Value != 0 || right.Low != 0 || right.High != 0 || curve.RunBounds[0][1] != stats.Round(stats.AtMost(0, 7, run.Confidence)) {
+		t.Errorf("no failure in 7 runs is %+v, with the bounds %v", right, curve.RunBounds)
 	}
 	var failed, offered float64
 	for _, q := range p.quantities(0, "yield(left)") {
 		failed, offered = failed+float64(q.Den-q.Num), offered+float64(q.Den)
 	}
-	if left.Value != failed/offered || !(left.Low < left.Value && left.Value < left.High) {
+	summary, _ := p.artist.Variants[0].Metric("yield(left)")
+	if math.Abs(left.Value-failed/offered) > 1e-15 || left.Low != 1-summary.Interval.High || left.High != 1-summary.Interval.Low {
 		t.Errorf("%v of %v failed, drawn is %+v", failed, offered, left)
 	}
 }
@@ -200,28 +205,26 @@ figures: [{kind: timeline, y: yield}]
 	}
 }
 
-// An axis is as long as its values if they are of one sort, and a row of names
-// if they are not.
-func TestRails(t *testing.T) {
+// An axis is as long as its values if they are of one sort, and a row of names if they are not. Its
+// scale follows how the values are spaced.
+func TestAlong(t *testing.T) {
 	for values, want := range map[string]string{
-		"0s 20s 500ms": "durations 0 500000000 2e+10", "50% 7%": "x 7 50", "6/min 1/s": "x 0.1 1",
-		"0% 1% 2% 3% 4% 5% 6% 7% 8% 9% 10%": "x, % 0 1 2 3 4 5 6 7 8 9 10",
-		"3 1 2":                             "x 1 2 3", "1 1000": "x log 1 1000", "1s 1000ms": "names", "abd lww": "names", "1s 5": "names",
-		"1ms 1s": "durations log 1000000 1000000000", "": "names", "NaN": "names", "1e99 2": "names",
+		"0s 1s 10ms 100ms": "durations log 0 10000000 100000000 1000000000", "0s 10s 20s": "durations 0 1e+10 2e+10", "50% 7%": "X, % 7 50", "6/min 1/s": "X, per second 0.1 1",
+		"0% 1% 2% 3% 4% 5% 6% 7% 8% 9% 10%": "X, % 0 1 2 3 4 5 6 7 8 9 10", "90% 99% 99.9%": "X nines 90 99 99.9",
+		"3 1 2": "X 1 2 3", "1 1000": "X log 1 1000", "1 2 4 8": "X log 1 2 4 8", "1 10 20 30 40 50": "X 1 10 20 30 40 50",
+		"7d 30d 60d 180d": "durations log 6.048e+14 2.592e+15 5.184e+15 1.5552e+16", "random(1) random(3)": "X 1 3",
+		"1s 1000ms": "names", "abd lww": "names", "1s 5": "names", "NaN": "names", "1e99 2": "names",
 	} {
-		texts := strings.Fields(values)
-		r := textAxis("x", texts)
+		axis, places := Along(experiments.Axis{Path: "x", Values: strings.Fields(values)})
 		got := "names"
-		if r.axis.Categories == nil && len(texts) > 0 {
-			got = r.axis.Label
-			if r.axis.Durations {
+		if axis.Categories == nil {
+			got = axis.Label
+			if axis.Durations {
 				got = "durations"
 			}
-			if r.axis.Scale == plots.Logarithmic {
-				got += " log"
-			}
-			for _, text := range r.texts {
-				got += fmt.Sprintf(" %.10g", math.Round(1e9*r.place[text])/1e9)
+			got += map[plots.Scale]string{plots.Logarithmic: " log", plots.Nines: " nines"}[axis.Scale]
+			for _, place := range slices.Sorted(maps.Values(places)) {
+				got += fmt.Sprintf(" %.10g", place)
 			}
 		}
 		if got != want {

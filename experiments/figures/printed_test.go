@@ -47,17 +47,17 @@ func TestAxes(t *testing.T) {
 		scale        plots.Scale
 		says         string
 	}{
-		{"faults.wear.life", "exponential(15s), exponential(30s), exponential(1m), exponential(10m)", "1.5e+10 3e+10 6e+10 6e+11", "mean of wear.life, ns", plots.Logarithmic, ">10 min<"},
-		{"faults.wear.life", `"uniform(2s, 4s)", 1s, "gamma(2, 1s)", "weibull(1, 4s)"`, "1e+09 2e+09 3e+09 4e+09", "mean of wear.life, ns", plots.Linear, ">3 s<"},
-		{"faults.wear.life", `'empirical("life.csv")', exponential(1d)`, "2e+09 8.64e+13", "mean of wear.life, ns", plots.Logarithmic, ">1 day<"},
+		{"faults.wear.life", "exponential(15s), exponential(30s), exponential(1m), exponential(10m)", "1.5e+10 3e+10 6e+10 6e+11", "mean of wear.life, ns", plots.Logarithmic, ">MTTF (s)<"},
+		{"faults.wear.life", `"uniform(2s, 4s)", 1s, "gamma(2, 1s)", "weibull(1, 4s)"`, "1e+09 2e+09 3e+09 4e+09", "mean of wear.life, ns", plots.Linear, ">MTTF (s)<"},
+		{"faults.wear.life", `'empirical("life.csv")', exponential(1d)`, "2e+09 8.64e+13", "mean of wear.life, ns", plots.Logarithmic, ">MTTF (s)<"},
 		{"faults.wear.life", `exponential(1s), "pareto(1s, 0.9)"`, "exponential(1s) pareto(1s, 0.9)", "wear.life", plots.Linear, "finite"},
 		{"faults.wear.life", `1s, "gamma(3, 333.3ms)"`, "1s gamma(3, 333.3ms)", "wear.life", plots.Linear, "several"},
 		{"clocks.offset", `"normal(-2ms, 1ms)", "normal(5ms, 1ms)"`, "-2e+06 5e+06", "mean of clocks.offset, ns", plots.Linear, ">−2 ms<"},
-		{"load.users.open", "8/s, 60/min, 2/s, 4/s", "1 2 4 8", "users.open, per second", plots.Logarithmic, ">60/min<"},
-		{"load.users.reads", "10%, 0.5, 90%", "10 50 90", "users.reads, %", plots.Linear, ">90%<"},
+		{"load.users.open", "8/s, 60/min, 2/s, 4/s", "1 2 4 8", "users.open, per second", plots.Logarithmic, ">Arrival rate (per second)<"},
+		{"load.users.reads", "10%, 0.5, 90%", "10 50 90", "users.reads, %", plots.Linear, ">90<"},
 		{"load.users.reads", "0.1, 0.5", "0.1 0.5", "users.reads", plots.Linear, ">0.5<"},
 		{"links.default", "{latency: 1ms}, {latency: 2ms}", "{latency: 1ms} {latency: 2ms}", "links.default", plots.Linear, "latency"},
-		{"links.default.bandwidth", "1MB/s, 16Mbit/s", "1e+06 2e+06", "default.bandwidth, bytes per second", plots.Linear, ">16Mbit/s<"},
+		{"links.default.bandwidth", "1MB/s, 16Mbit/s", "1e+06 2e+06", "default.bandwidth, bytes per second", plots.Linear, ">16 Mbit/s<"},
 		{"faults.wear.crash", "each(db), random(1)", "each(db) random(1)", "wear.crash", plots.Linear, ">random(1)<"},
 	} {
 		drawn, _ := figures.Draw(execute(t, fmt.Sprintf(`
@@ -158,7 +158,8 @@ func TestTablesHoldWhatTheySay(t *testing.T) {
 // With an author's words, no kind of figure has an English one left.
 func TestLabels(t *testing.T) {
 	const words = ", title: 标题, caption: none, names: {abd: 强一致, one: 最终一致, cut: 断网, percentage points: 百分点, typo: 错, " +
-		"map: 映射, shuffle: 混洗, reduce: 归约, backup: 备份, wasted: 浪费, from: 从, to: 到, same machine: 本机, same site: 本站, other site: 外站}"
+		"map: 映射, shuffle: 混洗, reduce: 归约, backup: 备份, wasted: 浪费, from: 从, to: 到, same machine: 本机, same site: 本站, other site: 外站, " +
+		"no failure observed: 无失败, Points are labelled by partition length: 时长, before 断网: 之前, during 断网: 期间}"
 	r := execute(t, fmt.Sprintf(kinds, words+", x-label: 横, y-label: [上, 下]", words+", x-label: 横, y-label: 纵", words+", y-label: [纵, 多余]",
 		words+", x-label: 横", words), run.Options{Study: true})
 	drawn, missing := figures.Draw(r)
@@ -168,7 +169,7 @@ func TestLabels(t *testing.T) {
 		for _, m := range texts.FindAllStringSubmatch(written(t, d, figures.SVG), -1) {
 			said += m[1] + " "
 		}
-		hasUnit := strings.Contains(said, "%") || strings.Contains(said, "百分点") || strings.Contains(d.Name, "tasks") && strings.Contains(said, "横, s")
+		hasUnit := strings.Contains(said, "%") || strings.Contains(said, "百分点") || strings.Contains(d.Name, "tasks") && strings.Contains(said, "横（s）")
 		if english.MatchString(said) || !strings.Contains(said, "最终一致") || !hasUnit {
 			t.Errorf("%s says: %s", d.Name, said)
 		}

@@ -47,7 +47,7 @@ func (p *picture) shade(points []int) (s shade) {
 		for _, one := range different {
 			for _, band := range one.bands {
 				if len(different) > 1 {
-					band.Name += " (" + strings.Join(one.who, ", ") + ")"
+					band.Name = p.say("{1} ({2})", p.style.Fault(band.Name), p.style.List(p.style.AllWords(one.who)...))
 				}
 				s.bands = append(s.bands, band)
 			}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -20,7 +21,8 @@ func (p *picture) survival(f facet) {
 	if len(measures) == 0 {
 		return
 	}
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + ": share that lasts longer than a given time" + p.byAxis()}
+	subject := p.headline(withoutPercentile(measures))
+	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: p.say("{1}: share that lasts longer than a given time", subject)}
 	panel := plots.Panel{Label: "still ongoing after this time, %", High: 100}
 	var spells, censored int64
 	for _, point := range f.points {
@@ -36,11 +38,12 @@ func (p *picture) survival(f facet) {
 	if len(panel.Series) == 0 {
 		return
 	}
-	panel.Label = p.yLabel(panel.Label)
+	axis := p.style.YAxis(plots.Axis{Label: chart.Capital(p.style.Language.Text(panel.Label)), TableLabel: panel.Label})
+	panel.Label, panel.TableLabel = axis.Label, axis.TableLabel
 	s.methods = []method.Method{method.Named("Kaplan-Meier, log-log")}
 	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s were still ongoing when their run ended.", words.Grouped(spells), words.Grouped(censored))}
 	title, caption, origin := p.heading(s)
-	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: label(measures), Panels: []plots.Panel{panel}})
+	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: subject, Panels: []plots.Panel{panel}})
 }
 
 // lasting is what one line of survival is called: by its load, or by what has a
@@ -48,9 +51,9 @@ func (p *picture) survival(f facet) {
 func (p *picture) lasting(point int, m experiments.Expression, measures []experiments.Expression) string {
 	if p.By == byLoad {
 		_, load := unloaded(m)
-		return load
+		return p.loadLine(load)
 	}
-	return name(p.line(point), m, measures)
+	return p.line(point, nil, m, measures)
 }
 
 // finest is by how much a curve falls at least from one step that is drawn to

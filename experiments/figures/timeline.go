@@ -1,12 +1,15 @@
 package figures
 
 import (
+	"cmp"
 	"fmt"
-	"math"
+	"slices"
 	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/plots"
 	"nines/sim"
 	"nines/sim/words"
@@ -43,8 +46,13 @@ func (p *picture) alikeStruck(facets []facet) (divided []facet) {
 			groups = grouped(f.points, func(point int) string { return fmt.Sprint(p.shade([]int{point}).bands) })
 		}
 		for _, points := range groups {
-			part := facet{points: points, label: f.label}
+			part := facet{points: points, label: f.label, words: f.words}
 			if len(groups) > 1 {
+				var variants []string
+				for _, variant := range p.values(points, byVariant) {
+					variants = append(variants, p.style.Name(variant))
+				}
+				part.words = p.style.List(append(variants, f.words)...)
 				part.label = strings.Trim(strings.Join(p.values(points, byVariant), ", ")+", "+f.label, ", ")
 			}
 			divided = append(divided, part)
@@ -93,23 +101,24 @@ func (p *picture) series(points []int) (all []experiments.Series) {
 
 // track is a line of a panel: a series at one point.
 type track struct {
-	panel, label string // the panel, and what is beside its axis
-	name         string
-	unit         experiments.Unit
-	pool         pool
+	panel    string
+	measures []experiments.Expression // of the whole panel
+	variant  string                   // that has the panel to itself, if any
+	name     string
+	pool     pool
 }
 
 // tracks finds out which panel each series belongs to, and what it is called.
 func (p *picture) tracks(f facet, series []experiments.Series) (all []track) {
-	add := func(point int, s experiments.Series, panel, label, name string) {
-		if pool := p.pool(point, s.Name); len(pool.buckets) > 0 {
-			all = append(all, track{panel, label, name, s.Expression.Unit(), pool})
+	add := func(point int, s experiments.Series, t track) {
+		if t.pool = p.pool(point, s.Name); len(t.pool.buckets) > 0 {
+			all = append(all, t)
 		}
 	}
 	if p.By != byLoad {
 		for _, s := range series {
 			for _, point := range f.points {
-				add(point, s, s.Expression.Text, p.yLabel(named(s.Expression.Label(), s.Expression.Unit())), p.line(point))
+				add(point, s, track{panel: s.Expression.Text, measures: []experiments.Expression{s.Expression}, name: p.group(point, nil)})
 			}
 		}
 		return all
@@ -122,11 +131,12 @@ func (p *picture) tracks(f facet, series []experiments.Series) (all []track) {
 	for _, point := range f.points {
 		for _, s := range series {
 			what, load := unloaded(s.Expression)
-			words := p.yLabel(named(label(ofPanel[what]), s.Expression.Unit()))
-			if variant := p.at(point, byVariant); variant != "" && len(f.points) > 1 {
-				what, words = variant+": "+what, p.rename(variant)+": "+words
+			t := track{panel: what, measures: ofPanel[what], name: p.loadLine(load)}
+			if len(f.points) > 1 {
+				t.variant = p.at(point, byVariant)
+				t.panel = t.variant + ": " + what
 			}
-			add(point, s, what, words, load)
+			add(point, s, t)
 		}
 	}
 	return all
@@ -158,60 +168,84 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 	for _, s := range series {
 		measures = append(measures, s.Expression)
 	}
-	s := sheet{facet: f, what: short(measures), title: words.Capital(strings.Join(titleNames(measures), ", ")) + " over time" + p.byAxis()}
-	all := p.tracks(f, series)
-	if len(all) == 0 {
-		return
+	var titles []string
+	for _, alike := range grouped(measures, func(m experiments.Expression) string { return m.Measure.Name }) {
+		titles = append(titles, chart.MidSentence(p.style.Subject(common(alike))))
 	}
+	s := sheet{facet: f, what: short(measures), title: chart.Capital(p.say("{1} over time", p.style.List(titles...)))}
+	window := p.scenario(f.points[0]).Window
+	from, to := p.style.Period(window.From.Sub(sim.Start), window.To.Sub(sim.Start))
+	isPart := to-from < window.To.Sub(window.From)
 	var panels []plots.Panel
-	for _, tracks := range grouped(all, func(t track) string { return t.panel }) {
-		panels = append(panels, s.panel(tracks))
+	for _, tracks := range grouped(p.tracks(f, series), func(t track) string { return t.panel }) {
+		panels = append(panels, p.panel(&s, tracks))
+		if isPart {
+			within(panels[len(panels)-1].Series, from-series[0].Bucket+1, to-1)
+		}
+	}
+	if len(panels) == 0 {
+		return
 	}
 	bucket, shade := series[0].Bucket, p.shade(f.points)
 	s.caption = []string{steps(bucket, s.runs), shade.caption}
 	if s.runs < p.Replications {
 		s.caption = append(s.caption, fmt.Sprintf("These are the first %d of %d runs.", s.runs, p.Replications))
 	}
-	window := p.scenario(f.points[0]).Window
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Timeline{
 		Title: title, Caption: caption, Provenance: origin, Bucket: bucket, Bands: shade.bands, Panels: panels,
-		From: window.From.Sub(sim.Start), To: window.To.Sub(sim.Start),
+		From: from, To: to,
 	})
 }
 
 // panel draws the tracks of one panel, and notes what the caption says of them.
-func (s *sheet) panel(tracks []track) plots.Panel {
-	u, factor := tracks[0].unit, factorOf(tracks[0].unit)
-	panel := plots.Panel{Label: tracks[0].label, Durations: u.Time()}
+func (p *picture) panel(s *sheet, tracks []track) plots.Panel {
+	measures := tracks[0].measures
+	u := measures[0].Unit()
+	q := chart.Quantity{Label: p.headline(measures), TableLabel: label(measures), Dimension: axes.DimensionOf(u)}
+	if p.By != byLoad {
+		q.TableLabel = measures[0].Label()
+	}
+	inBaseUnit := 1.0
 	if u.Time() {
-		factor = float64(time.Second) // samples are in seconds
-		panel.Scale = scaleFor(tracks)
+		inBaseUnit = float64(time.Second) // samples are in seconds
+	} else {
+		q.Usual = axes.Linear // a time line shows the depth of a dip
 	}
-	if u.Percent() {
-		panel.High = 100
-	}
+	var panel plots.Panel
+	var all []plots.Estimate
 	for _, t := range tracks {
-		line, methods := t.pool.line(t.name, u, factor)
+		line, methods := t.pool.line(t.name, u, inBaseUnit*factorOf(u))
+		for _, point := range line.Points {
+			all = append(all, plots.Estimate{Value: point.Value / factorOf(u)})
+		}
 		panel.Series = append(panel.Series, line)
 		s.runs, s.methods = max(s.runs, t.pool.runs), append(s.methods, methods...)
 		s.lines = words.Once(s.lines, t.name)
 	}
+	y := p.style.YAxis(p.style.Y(q, all).Axis)
+	panel.Label, panel.TableLabel, panel.Scale, panel.Durations, panel.Percents, panel.Range = y.Label, y.TableLabel, y.Scale, y.Durations, y.Percents, y.Range
+	if u.Percent() && y.Scale == plots.Linear {
+		panel.High = 100
+	}
+	if variant := tracks[0].variant; variant != "" {
+		panel.Label, panel.TableLabel = p.say("{1}: {2}", p.style.Name(variant), chart.MidSentence(y.Label)), p.style.Rename(variant)+": "+y.TableLabel
+	}
 	return panel
 }
 
-// scaleFor returns the scale on which durations can be told apart.
-func scaleFor(tracks []track) plots.Scale {
-	least, most := math.Inf(1), 0.0
-	for _, t := range tracks {
-		for _, b := range t.pool.buckets {
-			least, most = min(least, b.ratio()), max(most, b.ratio())
+// within leaves out the points of some lines that do not begin between two instants.
+func within(lines []plots.Series, first, last time.Duration) {
+	for i, s := range lines {
+		from, _ := slices.BinarySearchFunc(s.Points, first, func(p plots.Point, t time.Duration) int { return cmp.Compare(p.At, t) })
+		to := from
+		for to < len(s.Points) && s.Points[to].At <= last {
+			to++
+		}
+		if lines[i].Points = s.Points[from:to]; s.Low != nil {
+			lines[i].Low, lines[i].High = s.Low[from:to], s.High[from:to]
 		}
 	}
-	if least > 0 && most >= least*wide {
-		return plots.Logarithmic
-	}
-	return plots.Linear
 }
 
 // steps says what a value of a time line is.

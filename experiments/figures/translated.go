@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/plots"
@@ -15,7 +16,11 @@ func DrawIn(l report.Language, r *run.Result) (drawn []Drawn, missing []Missing)
 // DrawNamed is like DrawIn, with display names for variants, workloads and faults, also in the
 // tables of the data. A figure's own names take precedence.
 func DrawNamed(l report.Language, r *run.Result, display map[string]string) (drawn []Drawn, missing []Missing) {
-	drawn, missing = drawWith(r, display)
+	words := language.English // a program's own Language translates only the finished texts
+	if builtin, ok := l.(interface{ Builtin() language.Language }); ok {
+		words = builtin.Builtin()
+	}
+	drawn, missing = drawWith(r, words, display)
 	if l == nil || l.Tag() == (report.English{}).Tag() {
 		return drawn, missing
 	}

@@ -22,10 +22,15 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 	g, c := r.Goals[shown], r.Candidates[0]
 	f := plots.Frontier{
 		Title: title, Along: strings.Join(c.Labels(), ", "), Y: g.axis(),
-		X:          plots.Axis{Label: "cost: " + cmp.Or(o.Cost, "machines"), Names: make(map[float64]string)},
+		X:          plots.Axis{Label: "Cost", TableLabel: "cost: " + cmp.Or(o.Cost, "machines"), Names: make(map[float64]string)},
 		Provenance: plots.Provenance{Method: "95% confidence intervals", Seed: o.Seed, Scenario: c.File.BaseName()},
 	}
-	f.Caption = "Each point is a design that was simulated: " + f.Along + ". A design is on the frontier if no design of equal or lower cost did better. The dashed line is the goal."
+	f.Caption = "Each point is a design that was simulated: " + f.Along + ". A design is on the frontier if no design of equal or lower cost did better."
+	if o.Cost == "" {
+		f.X.Label = "Machines"
+	} else {
+		f.Caption += " The cost is " + o.Cost + "."
+	}
 	trails := []plots.Trail{{Name: "frontier"}, {Name: "others", Loose: true}}
 	record := math.Inf(1)
 	for _, c := range r.Candidates {
@@ -78,7 +83,7 @@ func deciding(goals []Goal, candidates []*Candidate) int {
 }
 
 func (g Goal) axis() plots.Axis {
-	a := plots.Axis{Label: g.Expression.Text, Goal: g.Value, Durations: g.Expression.Unit().Time()}
+	a := plots.Axis{Label: g.Expression.Label(), TableLabel: g.Expression.Text, Goal: g.Value, Durations: g.Expression.Unit().Time()}
 	switch _, nines := g.withNine(); {
 	case nines && g.AtLeast():
 		a.Scale, a.Goal = plots.Nines, 1-g.Value
@@ -86,7 +91,7 @@ func (g Goal) axis() plots.Axis {
 		a.Scale = plots.Logarithmic
 	}
 	if g.Yearly {
-		a.Label += " of a year"
+		a.Label, a.TableLabel = a.Label+" over a year", a.TableLabel+" of a year"
 	}
 	return a
 }
@@ -112,8 +117,9 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	g, near := l.Goals[shown], cmp.Or(l.Best, l.Next, l.Probes[0]).Value
 	f := plots.Curve{
 		Title: title, X: plots.Axis{Label: l.Path}, Y: g.axis(), Provenance: from, Lines: []plots.Line{{Name: cmp.Or(l.Variant, g.Expression.Text)}},
-		Caption: "Each point is a value that was simulated. The dashed line is the goal. Above the system's capacity, the results depend on the length of the runs.",
+		Caption: "Each point is a value that was simulated. Above the system's capacity, the results depend on the length of the runs.",
 	}
+	f.Legend.Names = map[string]string{g.Expression.Text: ""} // the axis says that
 	if l.Unit != "" {
 		f.X.Label += ", " + l.Unit
 	}

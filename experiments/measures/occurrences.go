@@ -41,7 +41,7 @@ func occurrenceMeasures() []*experiments.Measure {
 		{Name: "P", Args: ofEvent, Unit: experiments.Chance, Whole: true, Check: checkEvent, Evaluate: happened, Gather: gatherAmounts,
 			Clause:  "the probability of AN-EVENT in a run WHEN was VALUE",
 			Label:   "runs with AN-EVENT WHEN",
-			Title:   "runs with AN-EVENT",
+			Title:   "probability of AN-EVENT",
 			Example: "P(loss)",
 			Doc: "The probability that an event occurs at least once in a run. It is the share of runs with the event, with a Clopper-Pearson (1934) confidence interval. " +
 				"If the event occurred in none of n runs, all that is known is that the probability is below about 3/n." + ofRare + ofEvents},

@@ -86,8 +86,8 @@
 //
 // One average over many zeros hides both how often something happens and how
 // bad it is: ask for each by itself. No failure in n runs bounds the probability that a run has one
-// by about 3/n, and bounds nothing else. On an axis of nines it is an open
-// triangle at that bound, never an infinity. Unavailability is averaged first and
+// by about 3/n, and bounds nothing else. So figures never draw that
+// bound on an axis of requests. Unavailability is averaged first and
 // turned into nines last: the mean of nines is not the nines of the mean.
 //
 // # Comparing

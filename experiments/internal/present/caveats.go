@@ -42,13 +42,12 @@ func caveatsBelowTable(all caveat.List) []string {
 }
 
 // addTopCaveat adds the most important caveat to a figure whose title states a verdict, and returns the
-// new title and caption. The caveat goes into the title if it could reverse the verdict, and otherwise
-// into the caption.
-func addTopCaveat(all caveat.List, title, caption string) (string, string) {
+// new title and the caveat of its provenance. The caveat goes into the title if it could reverse the verdict.
+func addTopCaveat(all caveat.List, title string) (string, string) {
 	if leading, _ := all.Split(); len(leading) > 0 {
-		return withFirstCaveat(title, all), caption
+		return withFirstCaveat(title, all), ""
 	}
-	return title, withFirstCaveat(caption, all)
+	return title, withFirstCaveat("", all)
 }
 
 // withFirstCaveat appends the most important caveat, if any, without its remedy.

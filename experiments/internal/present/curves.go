@@ -163,7 +163,7 @@ func ReadCurves(folder Folder) (*Curves, error) {
 		strayVariantAxis := a.Path == "" && len(c.Axes) > 1
 		return !a.isConsistentWith(c.Points) || strayVariantAxis
 	}
-	misfits := func(a CurveAxis) bool { return !c.fits(a) }
+	misfits := func(a CurveAxis) bool { return a.Path == "" || !a.isConsistentWith(c.Points) }
 	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, isInvalid) || slices.ContainsFunc(c.VariantAxes, misfits) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
 	}

@@ -249,13 +249,20 @@ func (v curve) extremes(unit string) string {
 	return text
 }
 
-// printedShare formats the availability of a configuration. It allows for unobserved failures only if the
-// figure does, so that text and figure agree.
+// printedShare formats the availability of a configuration. It allows for unobserved failures only if that
+// says something.
 func (p YearPoint) printedShare() string {
-	if p.drawsUnobservedBound() {
+	if p.needsAllowance() {
 		return availabilityOrBounds(p.Judged(), "between")
 	}
 	return resolvedAvailability(p.Judged().Availability)
+}
+
+// needsAllowance reports whether a share must be printed with the allowance for unobserved failures.
+// Without a goal, no simulation is spent on lowering that, so it says little about the design. It is
+// then printed only if nothing else can be, or if the result is from a release without stress tests.
+func (p YearPoint) needsAllowance() bool {
+	return p.Result != nil && (p.Goal > 0 || p.hasOnlyInterval() || p.downtime().High == 0 || len(p.Modes) == 0)
 }
 
 // threshold words a crossing as a condition, such as "if a repair takes at most 2 hours", rounded towards

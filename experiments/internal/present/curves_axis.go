@@ -58,14 +58,14 @@ type Crossing struct {
 // values of the other axes.
 func (c *Curves) arrangeAlong(file *experiments.File, of experiments.Axis, others []experiments.Axis) CurveAxis {
 	axis, place := figures.Along(of) // the plot's axis, and the position of each value on it
-	label, unit, _ := strings.Cut(axis.Label, ", ")
-	a := CurveAxis{Path: of.Path, Label: label, Unit: cmp.Or(axis.Unit, unit), Logarithmic: axis.Scale == plots.Logarithmic, Labels: labelsOf(file, of.Path)}
+	a := CurveAxis{Path: of.Path, Label: axis.TableLabel, Unit: axis.Unit, Labels: labelsOf(file, of.Path)}
 	a.Values = slices.SortedFunc(slices.Values(of.Values), func(x, y string) int { return cmp.Compare(place[x], place[y]) })
 	if axis.Categories == nil {
 		a.Subject = subjectOf(file, of.Path)
 		for _, value := range a.Values {
 			a.Places = append(a.Places, place[value])
 		}
+		a.Logarithmic = axis.Scale == plots.Logarithmic && a.Places[0] > 0
 	}
 	for _, other := range file.Study.Axes {
 		inLockstep := other.Path != a.Path && c.countDistinct(other) > c.countDistinct() && c.countDistinct(of, other) == c.countDistinct(of)
@@ -104,7 +104,7 @@ func indices(n int) (all []int) {
 // name calls a point by its variant and some of its coordinates: "three (wear.repair=1h)".
 func (p YearPoint) name(axes []experiments.Axis) string {
 	var parts []string
-	for _, a := range axes {
+	for _, a := range p.having(axes) {
 		parts = append(parts, report.ShortPath(a.Path)+"="+p.Coordinates[a.Path])
 	}
 	if p.Variant == "" || parts == nil {
@@ -125,21 +125,28 @@ func (c *Curves) pointsOn(l CurveLine) []YearPoint {
 	return points
 }
 
-// labelsOf returns the labels of the first figure that the scenario itself defines for availability
-// against the axis path, or nil.
+// labelsOf returns the labels of ownFigure, or nil.
 func labelsOf(file *experiments.File, path string) *CurveLabels {
-	if len(file.Figures) == 0 || file.Tree.Get("figures") == nil { // default figures do not count
-		return nil
+	if f, ok := ownFigure(file, path); ok {
+		return &CurveLabels{f.Title, f.Labels.X, f.Labels.Y, f.Labels.Names, f.Labels.Caption}
+	}
+	return nil
+}
+
+// ownFigure returns the first figure that the scenario itself defines for availability against the axis path.
+func ownFigure(file *experiments.File, path string) (experiments.Figure, bool) {
+	if file == nil || len(file.Figures) == 0 || file.Tree.Get("figures") == nil { // default figures do not count
+		return experiments.Figure{}, false
 	}
 	for _, f := range file.Figures {
 		isCurve := f.Kind == experiments.FigureCurve || f.Kind == experiments.FigureNines
 		// fulfilled is the yield that also requires a request's asynchronous work to complete.
 		isShare := slices.ContainsFunc(f.Y, func(y string) bool { return isWholeRunMeasure(y, "yield") || isWholeRunMeasure(y, "fulfilled") })
 		if plotsAvailability := isCurve && isShare; plotsAvailability && f.X == path {
-			return &CurveLabels{f.Title, f.Labels.X, f.Labels.Y, f.Labels.Names, f.Labels.Caption}
+			return f, true
 		}
 	}
-	return nil
+	return experiments.Figure{}, false
 }
 
 // machineMTTF is the one subject that is itself a mean, so its condition needs no "on average".
@@ -203,8 +210,14 @@ func (a CurveAxis) isConsistentWith(points []YearPoint) bool {
 			return false
 		}
 	}
-	isOffAxis := func(p YearPoint) bool { return !slices.Contains(a.Values, p.Coordinates[a.Path]) }
-	return a.Path == "" || !slices.ContainsFunc(points, isOffAxis)
+	for i, p := range points {
+		value := p.Coordinates[a.Path]
+		lacksAxis := value == "" && !slices.ContainsFunc(a.Lines, func(l CurveLine) bool { return slices.Contains(l.Points, i) })
+		if a.Path != "" && !lacksAxis && !slices.Contains(a.Values, value) {
+			return false
+		}
+	}
+	return true
 }
 
 // hasValidPlaces reports whether the positions, if any, match the values, ascend and suit the scale.

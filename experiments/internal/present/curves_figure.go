@@ -3,14 +3,14 @@ package present
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
@@ -19,83 +19,112 @@ import (
 	"nines/sim/words"
 )
 
-// This file draws the figures of sweep --year. A point is one configuration of the sweep. Its standing is
-// its combined verdict on the goal and the expectations. The Places of an axis are the numeric positions of
-// its values, and nil for categories. Omitted is the allowance for failures too rare to appear in the
-// trials. Judged returns the numbers that the goal applies to, which may count incomplete asynchronous work
-// as downtime.
+// This file says what the figures of sweep --year show. Package chart chooses their axes, labels and legends,
+// as it does for any sweep. A point is one configuration of the sweep. Omitted is the allowance for failures
+// too rare to appear in the trials. Judged returns the numbers that the goal applies to, which may count
+// incomplete asynchronous work as downtime.
 
 // Heuristics that keep the figures few and readable.
 const (
-	extraSheetsMax = 4  // figures for an axis other than the first; if it needs more, it is not drawn
-	mixedLinesMax  = 4  // with more lines than this, each variant gets its own figures
-	namedTicksMax  = 10 // with more values than this, an axis gets round ticks
+	extraSheetsMax = 4 // figures for an axis other than the first; if it needs more, it is not drawn
+	mixedLinesMax  = 6 // with more lines than this, each variant gets its own figures
 )
 
-// Figure returns the first of Figures.
-func (c *Curves) Figure() figures.Drawn { return c.Figures()[0] }
+// Figure returns the first of Figures, without the words of the scenario.
+func (c *Curves) Figure() figures.Drawn {
+	drawn, _ := c.Figures(Source{}, experiments.Figure{})
+	return drawn[0]
+}
 
-// Figures returns all figures, the one with the answer first.
-func (c *Curves) Figures() []figures.Drawn { return c.drawn("") }
+// curvesArtist draws the figures of sweep --year.
+type curvesArtist struct {
+	*Curves
+	file    *experiments.File // nil if the scenario cannot be read; keys are then their own labels
+	study   *chart.Study
+	asked   experiments.Figure
+	count   map[string]int // of the figures that have a name
+	drawn   []figures.Drawn
+	missing []figures.Missing
+}
 
-// drawn returns the availability curves, then heat maps if there are several axes, then the curves of
-// other measures. otherTitle, if set, replaces the titles of the last two.
-func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
-	count := make(map[string]int)
-	add := func(name, title string, f plots.Figure, a CurveAxis) {
-		if count[name]++; count[name] > 1 {
-			name += fmt.Sprint("-", count[name])
-		}
-		if l := a.Labels; l != nil {
-			f = figures.Labelled(f, experiments.Labels{X: l.X, Y: l.Y, Names: l.Names, Caption: l.Caption})
-		}
-		all = append(all, figures.Drawn{Name: name, Title: title, Alt: title, Figure: f})
-	}
-	for i, a := range c.Axes {
-		// The first axis shows every point. Another one is drawn if that takes few figures.
-		if sheets := c.sheets(a); i == 0 || len(sheets) <= extraSheetsMax {
+// Figures returns the availability curves, then heat maps if there are several axes, then the curves of
+// other measures. The title, the labels and the view that are asked for override the scenario's. What
+// they say of x applies to the first axis, and what they say of y to the availability.
+func (c *Curves) Figures(src Source, asked experiments.Figure) ([]figures.Drawn, []figures.Missing) {
+	all := c.allAxes()
+	a := &curvesArtist{Curves: c, file: src.File, asked: asked, count: make(map[string]int)}
+	a.study = chart.NewStudy(src.File, src.Language).WithAxes(storedAxes(all))
+	for i, axis := range all {
+		// The first axis of a variant shows all its points. Another one is drawn if that takes few figures.
+		if sheets := c.sheets(axis); i == 0 || len(sheets) <= extraSheetsMax {
 			for _, lines := range sheets {
-				f := c.nines(lines)
-				add("nines", f.Title, f, a)
+				a.add("nines", a.figureOf(axis), func(s *chart.Style, f experiments.Figure) plots.Figure { return a.nines(s, f.Title, lines) })
 			}
 		}
 	}
 	if len(c.Axes) > 1 {
-		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.groupKey(studyAxes(c.Axes[2:])) }) {
-			f := c.heatmap(points)
-			f.Title = cmp.Or(otherTitle, f.Title)
-			add("map", f.Title, f, c.Axes[0])
+		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.groupKey(c.beyondHeatmap()) }) {
+			a.add("map", a.figureOf(c.Axes[0]), func(s *chart.Style, _ experiments.Figure) plots.Figure { return a.heatmap(s, points) })
 		}
 	}
-	first := c.Axes[0]
-	if l := first.Labels; l != nil { // the other words are about the availability
-		first.Labels = &CurveLabels{X: l.X, Names: l.Names}
-	}
-	for _, lines := range c.sheets(first) {
-		for _, f := range c.shareCurves(lines) {
-			f.Title = cmp.Or(otherTitle, f.Title)
-			add(ShareFigure, f.Title, f, first)
+	ofShares := a.figureOf(all[0])
+	ofShares.Labels.Y, ofShares.Labels.Caption, ofShares.View.Y = asked.Labels.Y, asked.Labels.Caption, experiments.AxisView{}
+	for _, lines := range c.sheets(all[0]) {
+		for _, share := range estimatedShares(resultsOnLines(lines...)) {
+			a.add(ShareFigure, ofShares, func(s *chart.Style, _ experiments.Figure) plots.Figure { return a.shareCurve(s, share, lines) })
 		}
+	}
+	for _, name := range a.study.Unused(asked.Labels.Names) {
+		a.missing = append(a.missing, figures.Missing{Number: 1, Kind: "nines", Why: fmt.Sprintf("nothing that is drawn is called %q, so it is not renamed", name)})
+	}
+	return a.drawn, a.missing
+}
+
+// storedAxes returns the axes of a study from what the answer holds of them.
+func storedAxes(stored []CurveAxis) (all []experiments.Axis) {
+	for _, a := range stored {
+		all = append(all, experiments.Axis{Path: a.Path, Values: a.Values, AreNames: a.Places == nil, Means: a.Places, OfTimes: a.Unit == "ns"})
 	}
 	return all
 }
 
-// Labelled is like Figures, but a non-empty title or label overrides the scenario's. l.X applies only to
-// the first axis.
-func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
-	worded := *c
-	worded.Axes = slices.Clone(c.Axes)
-	for i, a := range c.Axes {
-		own, names := *cmp.Or(a.Labels, new(CurveLabels)), make(map[string]string)
-		maps.Copy(names, own.Names)
-		maps.Copy(names, l.Names)
-		if len(l.Y) > 0 {
-			own.Y = l.Y
-		}
-		worded.Axes[i].Labels = &CurveLabels{cmp.Or(title, own.Title), cmp.Or(l.X, own.X), own.Y, names, cmp.Or(l.Caption, own.Caption)}
-		l.X = ""
+// figureOf returns the author's title, labels and view for the figures along an axis.
+func (a *curvesArtist) figureOf(axis CurveAxis) experiments.Figure {
+	f, _ := ownFigure(a.file, axis.Path)
+	if l := axis.Labels; l != nil {
+		f.Title, f.Labels = l.Title, experiments.Labels{X: l.X, Y: l.Y, Names: l.Names, Caption: l.Caption}
 	}
-	return worded.drawn(title)
+	if f.Kind == experiments.FigureNines {
+		f.View.Y.Scale = cmp.Or(f.View.Y.Scale, axes.Nines)
+	}
+	asked := a.asked
+	if axis.Path != a.allAxes()[0].Path {
+		asked.Labels.X, asked.View.X = "", experiments.AxisView{}
+	}
+	return chart.Overridden(f, asked)
+}
+
+// add draws a figure in the style that an author wants, and numbers its name if that is taken.
+func (a *curvesArtist) add(name string, own experiments.Figure, draw func(*chart.Style, experiments.Figure) plots.Figure) {
+	style := a.study.Style(own.Labels, own.View)
+	figure := draw(style, own)
+	var title string
+	switch f := figure.(type) {
+	case plots.Availability:
+		title = f.Title
+	case plots.Heatmap:
+		title = f.Title
+	case plots.Curve:
+		title = f.Title
+	}
+	for _, why := range style.Refusals {
+		a.missing = append(a.missing, figures.Missing{Number: len(a.drawn) + 1, Kind: name, Why: why, IsRefused: true})
+	}
+	if a.count[name]++; a.count[name] > 1 {
+		name += fmt.Sprint("-", a.count[name])
+	}
+	figure = plots.Translated{Figure: style.Apply(figure), Text: a.study.Language.Text}
+	a.drawn = append(a.drawn, figures.Drawn{Name: name, Title: title, Alt: title, Figure: figure})
 }
 
 // sheets divides the lines of an axis among figures, the most interesting first. Lines in one figure have
@@ -103,8 +132,11 @@ func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 // axis.
 func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
+	for i, v := range all {
+		all[i] = c.onOwnValues(v)
+	}
 	lead := slices.MinFunc(all, goalCrossingFirst)
-	others := slices.DeleteFunc(studyAxes(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
+	others := slices.DeleteFunc(studyAxes(c.allAxes()), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
 		if len(v.withResult) == 0 {
 			v.goal = lead.goal
@@ -122,95 +154,9 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	return sheets
 }
 
-// nines draws availability, on a scale of nines, for some lines of one axis. The most interesting line
-// provides the title.
-func (c *Curves) nines(lines []curve) plots.Availability {
-	lead := slices.MinFunc(lines, goalCrossingFirst)
-	f := plots.Availability{Downtime: "downtime a year"}
-	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
-	// A line would suggest values for the skipped counts.
-	f.Discrete = lead.axis.Places != nil && lead.axis.isCount() && !lead.axis.isConsecutive()
-	if c.downtimeName() != downtimeUnit {
-		f.Y.Label, f.Downtime = "fulfilled work", "unfulfilled a year"
-	}
-	if lead.goal > 0 {
-		f.Y.Goal = stats.Round(1 - lead.goal)
-	}
-	labels := cmp.Or(lead.axis.Labels, new(CurveLabels))
-	title := labels.Title
-	if lead.goal == 0 || lead.axis.Path == "" {
-		title = cmp.Or(title, "Yearly availability by "+cmp.Or(midSentence(labels.X), lead.axis.Label, "variant"))
-	}
-	if title != "" {
-		lead.omitsLoss = c.leadsWithLoss()
-		f.Title, f.Caption = title, c.answer(lead)+" "
-	} else {
-		first, others := lead.sentences(c.downtimeName())
-		f.Title, f.Caption = lead.axis.relabelled(first), strings.TrimLeft(others+" ", " ")
-	}
-	var points []YearPoint
-	for _, v := range lines {
-		line, more := v.plotted()
-		// Add the other ratios that the scenario reports, such as the share of stale reads.
-		for _, s := range estimatedShares(resultsOnLines(lines...)) {
-			more.Shares = append(more.Shares, plots.Line{Name: s.Measure, Points: v.shareSamples(s)})
-		}
-		f.Lines = append(f.Lines, line)
-		f.Annotations = append(f.Annotations, more)
-		points = append(points, v.points...)
-		v.omitsLoss = c.leadsWithLoss()
-		if shortcomings := v.shortcomings(); shortcomings != nil && v.Name != lead.Name {
-			f.Caption += quotedOr(v.Name, "The design") + " " + words.List(shortcomings, "and") + ". "
-		}
-	}
-	if len(c.RankedCaveats) > 0 {
-		f.Caption += c.RankedCaveats[0].Statement() + " "
-	}
-	if others := c.RankedCaveats.Only(caveat.UnobservedLoss); others != nil {
-		f.Caption += others[0].Statement() + " "
-	}
-	// UnseenInTable keeps the bounds that include unobserved failures out of the drawing.
-	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.drawsUnobservedBound); f.UnseenInTable {
-		f.Caption += c.allowanceNote(points, c.downtimeName()+" a year")
-	} else {
-		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
-	}
-	if slices.ContainsFunc(points, YearPoint.hasOnlyInterval) {
-		f.Caption += " Where there is only an open marker, too little was simulated for an estimate."
-	}
-	if sources := references(points); sources != "" {
-		f.Caption += " The reference is " + sources + "."
-	}
-	f.Caption = lead.axis.relabelled(f.Caption)
-	return f
-}
-
 // leadsWithLoss reports whether the first caveat, which captions quote, is about data loss.
 func (c *Curves) leadsWithLoss() bool {
 	return len(c.RankedCaveats) > 0 && c.RankedCaveats[0].Code == caveat.DataLoss
-}
-
-// relabelled replaces the key of the axis in generated sentences with the user's label, if there is one.
-func (a CurveAxis) relabelled(text string) string {
-	if a.Labels == nil || a.Labels.X == "" {
-		return text
-	}
-	key, label := report.ShortPath(a.Path), midSentence(a.Labels.X)
-	return strings.NewReplacer(" "+key+" ", " "+label+" ", `"`+key+`" at `, label+" = ").Replace(text)
-}
-
-var capitalisedWord = regexp.MustCompile(`^[A-Z][a-z]+\b`)
-
-// midSentence puts the first word of a label in lower case, unless it has further capitals, as MTTR has.
-func midSentence(label string) string {
-	return capitalisedWord.ReplaceAllStringFunc(label, strings.ToLower)
-}
-
-// drawsUnobservedBound reports whether the figure must draw the bound that includes unobserved failures.
-// Without a goal, no simulation is spent on lowering that bound, so it says little about the design. It is
-// then drawn only if nothing else can be, or if the result is from a release without stress tests.
-func (p YearPoint) drawsUnobservedBound() bool {
-	return p.Result != nil && (p.Goal > 0 || p.hasOnlyInterval() || p.downtime().High == 0 || len(p.Modes) == 0)
 }
 
 // largestAllowance returns the largest allowance for unobserved failures, and the first configuration that has
@@ -229,116 +175,223 @@ func (c *Curves) provenance() plots.Provenance {
 	return plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
 }
 
-// plotted returns a line with its downtime as a fraction of the year, and its annotations.
-func (v curve) plotted() (line plots.Line, more plots.Annotation) {
-	share := func(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
-	line.Name = v.Name
-	for k, p := range v.points {
-		x, e := float64(k), p.downtime()
+// curveOf returns some lines along their axis, with one estimate for each point. It returns the
+// configuration of each sample too. A variant that varies nothing is a level line.
+func (a *curvesArtist) curveOf(s *chart.Style, lines []curve, q chart.Quantity, estimate func(YearPoint) plots.Estimate) (f plots.Curve, points [][]YearPoint) {
+	along := a.along(s, lines[0].axis.Path)
+	f.X, f.Caption, f.Provenance = along.Axis, along.Remark, a.provenance()
+	add := func(name string, at YearPoint, xs []float64, on []YearPoint) {
+		line := plots.Line{Name: s.Series(name, a.seriesOf(at, lines[0].axis))}
+		for k, p := range on {
+			line.Points = append(line.Points, plots.Sample{X: xs[k], Y: estimate(p)})
+		}
+		f.Lines, points = append(f.Lines, line), append(points, on)
+	}
+	for _, v := range lines {
+		var xs []float64
+		for _, value := range v.axis.Values {
+			xs = append(xs, along.Places[value])
+		}
+		add(v.Name, a.Points[slices.Max(v.Points)], xs, v.points)
+	}
+	for _, p := range a.withoutAxis() {
+		add(p.Variant, p, []float64{math.NaN()}, []YearPoint{p})
+	}
+	var all []plots.Estimate
+	for _, line := range f.Lines {
+		for _, sample := range line.Points {
+			all = append(all, sample.Y)
+		}
+	}
+	y := s.Y(q, all)
+	for _, line := range f.Lines {
+		for k := range line.Points {
+			line.Points[k].Y = y.Drawn(line.Points[k].Y)
+		}
+	}
+	f.Y = y.Axis
+	return f, points
+}
+
+// withoutAxis returns the configurations that lie on no line.
+func (c *Curves) withoutAxis() (points []YearPoint) {
+	if lines := c.leadingLines(); len(c.VariantAxes) > 0 && lines[len(lines)-1].axis.Path == "" {
+		return lines[len(lines)-1].points
+	}
+	return nil
+}
+
+// along lays an axis out. Without a path, its values are variants.
+func (a *curvesArtist) along(s *chart.Style, path string) chart.Along {
+	all := a.allAxes()
+	axis := all[slices.IndexFunc(all, func(other CurveAxis) bool { return other.Path == path })]
+	along := s.Along(axis.Path, axis.Values)
+	if axis.Path == "" {
+		along.Axis, along.Places = s.Categories("", axis.Values)
+		for i, variant := range axis.Values {
+			along.Names[float64(i)] = s.Name(variant)
+		}
+	}
+	if along.Categories == nil { // the table has each value as it is written
+		for value, place := range along.Places {
+			along.Settings[place] = value
+		}
+	}
+	return along
+}
+
+// seriesOf returns what the line through a configuration stands for.
+func (c *Curves) seriesOf(p YearPoint, along CurveAxis) (s chart.Series) {
+	if along.Path == "" {
+		return s
+	}
+	s.Variant = p.Variant
+	for _, other := range c.allAxes() {
+		if other.Path != along.Path {
+			s.Settings = append(s.Settings, experiments.Setting{Path: other.Path, Text: p.Coordinates[other.Path]})
+		}
+	}
+	return s
+}
+
+// shareOfYear returns minutes as a part of the year.
+func shareOfYear(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
+
+// unavailability returns the downtime as a part of the year. A bound alone is no estimate.
+func (p YearPoint) unavailability() plots.Estimate {
+	e := p.downtime()
+	if p.hasOnlyInterval() {
+		e.Value = math.NaN()
+	}
+	return plots.Estimate{Value: shareOfYear(e.Value), Low: shareOfYear(e.Low), High: shareOfYear(e.High)}
+}
+
+// nines draws the availability of some lines of one axis. The most interesting line provides the title.
+func (a *curvesArtist) nines(s *chart.Style, title string, lines []curve) plots.Availability {
+	lead, say := slices.MinFunc(lines, goalCrossingFirst), s.Language.Format
+	q := chart.Quantity{Label: say("Availability"), TableLabel: "availability", Dimension: axes.Share, Failing: true, Goal: lead.goal}
+	// Without a goal, no simulation is spent on lowering the allowance, so it says little about the design.
+	f := plots.Availability{Downtime: say("Downtime per year"), UnseenInTable: lead.goal == 0}
+	if a.downtimeName() != downtimeUnit {
+		q.Label, q.TableLabel, f.Downtime = say("Fulfilled work"), "fulfilled work", say("Unfulfilled per year")
+	}
+	var points [][]YearPoint
+	f.Curve, points = a.curveOf(s, lines, q, YearPoint.unavailability)
+	shares := estimatedShares(resultsOnLines(lines...))
+	for i, on := range points {
+		more := annotationOf(on, shares)
+		if i < len(lines) {
+			for _, x := range lines[i].Crossings {
+				more.Crossings = append(more.Crossings, x.Value)
+			}
+		}
+		f.Annotations = append(f.Annotations, more)
+	}
+	a.explain(s, &f, title, lines, slices.Concat(points...))
+	return f
+}
+
+// annotationOf returns what stands beside the estimates of a line, in the picture or in the table.
+func annotationOf(points []YearPoint, shares []year.Share) (more plots.Annotation) {
+	for _, p := range points {
 		unseen, reference := math.NaN(), math.NaN()
 		verdict := p.cell() // kept only if there is no result: "refused", or empty
-		if v.axis.Places != nil {
-			x = v.axis.Places[k]
-		}
 		if p.Result != nil {
-			unseen, verdict = share(e.High+p.Judged().Omitted.BadMinutes), ""
+			unseen, verdict = shareOfYear(p.downtime().High+p.Judged().Omitted.BadMinutes), ""
 			if p.Goal > 0 {
 				verdict = standings[p.standing()]
 			}
 		}
-		if p.hasOnlyInterval() {
-			e.Value = math.NaN()
-		}
 		if p.Reference != nil {
-			reference = share(p.Reference.BadMinutes)
+			reference = shareOfYear(p.Reference.BadMinutes)
 		}
-		line.Points = append(line.Points, plots.Sample{X: x, Y: plots.Estimate{Value: share(e.Value), Low: share(e.Low), High: share(e.High)}})
-		more.Unseen = append(more.Unseen, unseen)
-		more.Reference = append(more.Reference, reference)
-		more.Verdicts = append(more.Verdicts, verdict)
+		more.Unseen, more.Reference, more.Verdicts = append(more.Unseen, unseen), append(more.Reference, reference), append(more.Verdicts, verdict)
 	}
-	for _, x := range v.Crossings {
-		more.Crossings = append(more.Crossings, x.Value)
+	for _, s := range shares { // the other ratios that the scenario reports, such as the share of stale reads
+		line := plots.Line{Name: s.Measure}
+		for _, p := range points {
+			line.Points = append(line.Points, plots.Sample{Y: inPercent(p.estimateOf(s.Measure))})
+		}
+		more.Shares = append(more.Shares, line)
 	}
-	return line, more
+	return more
 }
 
-// plotted returns the x axis of a figure, with a tick at each value if there are few.
-func (a CurveAxis) plotted() plots.Axis {
-	if a.Places == nil {
-		return a.categories()
+// explain gives a figure of the availability its title and its caption.
+func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title string, lines []curve, points []YearPoint) {
+	lead := slices.MinFunc(lines, goalCrossingFirst)
+	lead.axis.With = a.lockstepLabels(s, lead.axis)
+	statesVerdict := title != "" || lead.goal > 0 && lead.axis.Path != ""
+	var caption []string
+	if missing := countOf(points, func(p YearPoint) bool { return p.Coordinates != nil && !p.estimated() }); missing > 0 {
+		caption = append(caption, fmt.Sprintf("Configurations without an estimate leave gaps: %d.", missing))
 	}
-	axis := plots.Axis{Label: a.Label, Unit: a.Unit, Names: make(map[float64]string), Settings: make(map[float64]string)}
-	if a.Logarithmic {
-		axis.Scale = plots.Logarithmic
+	if title == "" && statesVerdict {
+		first, others := lead.sentences(a.downtimeName())
+		f.Title, caption = a.inWords(s, lead.axis, first), append(caption, others)
+	} else {
+		f.Title = cmp.Or(title, s.Language.Format("{1} over a year, by {2}", f.Y.Label, a.axisWords(s, lead.axis)))
+		lead.omitsLoss = a.leadsWithLoss()
+		caption = append(caption, a.answer(lead))
 	}
-	if hasOwnLabel := a.Labels != nil && a.Labels.X != ""; a.Subject == machineMTTF && !hasOwnLabel {
-		axis.Label, axis.TableLabel = "MTTF of a machine", a.Label
+	for _, v := range lines {
+		v.omitsLoss = a.leadsWithLoss()
+		if shortcomings := v.shortcomings(); shortcomings != nil && v.Name != lead.Name {
+			caption = append(caption, quotedOr(v.Name, "The design")+" "+words.List(shortcomings, "and")+".")
+		}
 	}
-	for k, x := range a.Places {
-		axis.Names[x], axis.Settings[x] = a.valueLabel(k), a.Values[k]
+	if len(a.RankedCaveats) > 0 {
+		first := a.RankedCaveats[0].Statement()
+		if leading, _ := a.RankedCaveats.Split(); statesVerdict || len(leading) > 0 {
+			f.Provenance.Caveat = a.inWords(s, lead.axis, first)
+		} else {
+			caption = append(caption, first)
+		}
 	}
-	switch n := len(a.Places); {
-	case n <= namedTicksMax:
-	case a.Unit != "ns":
-		axis.Names, axis.Label, axis.Unit = nil, strings.TrimSuffix(a.Label+", "+a.Unit, ", "), ""
-	case a.Places[0] >= 0 && a.Places[n-1] < 9e18: // what a time.Duration holds
-		axis.Names, axis.Durations = nil, true
+	if others := a.RankedCaveats.Only(caveat.UnobservedLoss); others != nil {
+		caption = words.Once(caption, others[0].Statement())
 	}
-	return axis
+	if sources := references(points); sources != "" {
+		caption = append(caption, "The reference is "+sources+".")
+	}
+	f.Caption = a.inWords(s, lead.axis, strings.Join(strings.Fields(strings.Join(append(caption, f.Caption), " ")), " "))
 }
 
-// categories returns the axis with evenly spaced, labelled values.
-func (a CurveAxis) categories() plots.Axis {
-	axis := plots.Axis{Label: a.Label}
-	for k := range a.Values {
-		axis.Categories = append(axis.Categories, a.valueLabel(k))
-	}
-	return axis
+// countOf counts the configurations that have some property.
+func countOf(points []YearPoint, is func(YearPoint) bool) int {
+	return len(points) - len(slices.DeleteFunc(slices.Clone(points), is))
 }
 
-// heatmap draws points that differ in the first two axes: by their verdicts, or without a goal by their nines.
-func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
-	x, y, who := c.Axes[0], c.Axes[1], quotedOr(points[0].name(studyAxes(c.Axes[2:])), "the design")
-	measure := "bad minutes a year" // a value in map.csv, which scripts may match
-	if c.downtimeName() != downtimeUnit {
-		measure = "unfulfilled minutes a year"
+// axisWords says what an axis varies, as inside a sentence.
+func (a *curvesArtist) axisWords(s *chart.Style, axis CurveAxis) string {
+	if axis.Path == "" {
+		return s.Language.Format("variant")
 	}
-	f := plots.Heatmap{
-		Title: "Estimated availability of " + who, X: x.categories(), Y: y.categories(), Ordered: x.Places != nil, Measure: measure,
-		Classes: [...]string{"99.999 % or more", "99.99 %", "99.9 %", "less"}, Provenance: c.provenance(),
+	return cmp.Or(chart.MidSentence(s.Language.Text(s.Labels.X)), s.AxisLabel(axis.Path))
+}
+
+// lockstepLabels returns the labels of the axes that move with one, unless they are its own.
+func (a *curvesArtist) lockstepLabels(s *chart.Style, axis CurveAxis) (labels []string) {
+	for _, path := range axis.With {
+		if label := s.AxisLabel(path); label != s.AxisLabel(axis.Path) {
+			labels = words.Once(labels, label)
+		}
 	}
-	caption := []string{"Numbers in cells are estimates of the " + c.downtimeName() + " a year, without the allowance for failures never seen in the trials."}
-	for _, p := range points {
-		if p.Result == nil {
-			continue
-		}
-		e := p.downtime()
-		classes := []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes} // five, four and three nines
-		limits := classes
-		if p.Goal > 0 {
-			limits = []float64{p.Budget}
-		}
-		cell := plots.Cell{
-			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
-			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value, limits...),
-		}
-		if p.hasOnlyInterval() {
-			cell.Text, e.Value = "< "+rough(e.High, limits...), e.High
-		}
-		cell.Class, _ = slices.BinarySearch(classes, e.Value)
-		if p.Goal > 0 {
-			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
-			f.Legend = standingLegend
-			for _, r := range p.Rules {
-				caption = words.Once(caption, "The verdicts include the expectation "+r.Text+".")
+	return labels
+}
+
+// inWords replaces the keys and the names of lines in sentences of the answer by what the picture calls them.
+func (a *curvesArtist) inWords(s *chart.Style, axis CurveAxis, text string) string {
+	var pairs []string
+	for _, other := range a.allAxes() {
+		for _, l := range other.Lines {
+			if l.Name != "" {
+				pairs = append(pairs, `"`+l.Name+`"`, `"`+s.Words(a.seriesOf(a.Points[slices.Max(l.Points)], other))+`"`)
 			}
 		}
-		if p.Losses > 0 && !c.leadsWithLoss() {
-			caption = words.Once(caption, "Some configurations lose acknowledged data.")
-		}
-		f.Cells = append(f.Cells, cell)
 	}
-	f.Caption = withFirstCaveat(strings.Join(caption, " "), c.RankedCaveats)
-	return f
+	if key, label := report.ShortPath(axis.Path), a.axisWords(s, axis); axis.Path != "" {
+		pairs = append(pairs, " "+key+" ", " "+label+" ", `"`+key+`" at `, label+" = ")
+	}
+	return strings.NewReplacer(pairs...).Replace(text)
 }

@@ -37,7 +37,7 @@ type pointView struct {
 }
 
 // Page returns the answer as HTML. The points must be those of the file, in its order, and one of
-// them must have an estimate. The figures and the sentences on the curves stay English.
+// them must have an estimate. The sentences on the curves stay English.
 func (c *Curves) Page(src Source) ([]byte, error) {
 	v := curvesView{wording: wording{src.Language}, curves: c}
 	for i, p := range c.Points {
@@ -47,7 +47,7 @@ func (c *Curves) Page(src Source) ([]byte, error) {
 			v.points = append(v.points, pointView{newYearView(one, one.caveats(), src.Language), src.File.Points[i].Scenario})
 		}
 	}
-	drawn, err := v.figuresSection()
+	drawn, err := v.figuresSection(src)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (v curvesView) verdictSection() (s layout.Section) {
 			verdict.Subject = v.say("The goal is {1}", exactPercent(goal))
 		}
 	}
-	lines := c.curves(c.Axes[0])
+	lines := c.leadingLines()
 	var answers layout.List
 	for _, line := range slices.SortedStableFunc(slices.Values(lines), goalCrossingFirst)[:min(len(lines), curvesShown)] {
 		answers = append(answers, c.answer(line))
@@ -108,8 +108,8 @@ func (v curvesView) commonGoal() float64 {
 }
 
 // figuresSection embeds the first figures, each in a wide and a narrow version.
-func (v curvesView) figuresSection() (s layout.Section, err error) {
-	all := v.curves.Figures()
+func (v curvesView) figuresSection(src Source) (s layout.Section, err error) {
+	all, _ := v.curves.Figures(src, experiments.Figure{})
 	for _, d := range all[:min(len(all), figuresOnPage)] {
 		wide, err := inlineSVG(d, plots.Style{})
 		if err != nil {
@@ -194,7 +194,9 @@ func (v curvesView) assumptionsSection(axes []experiments.Axis) layout.Section {
 	for _, axis := range axes {
 		var values []string
 		for _, p := range v.curves.Points {
-			values = words.Once(values, p.Coordinates[axis.Path])
+			if value := p.Coordinates[axis.Path]; value != "" {
+				values = words.Once(values, value)
+			}
 		}
 		s.Add(layout.Paragraph(v.say("The study sets {1} to {2}.", axis.Path, v.list(values))))
 	}

@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/present/chart"
 	"nines/experiments/report"
 	"nines/experiments/year"
+	"nines/plots"
 )
 
 // repairStudy has a precise line, "one", and a line that is flat within its noise and loses data, "three".
@@ -55,26 +57,33 @@ func TestCurvesStateTheirUncertainty(t *testing.T) {
 
 func TestCurvesCaption(t *testing.T) {
 	c := repairStudy(t)
-	f := c.nines(c.curves(c.Axes[0]))
-	if f.Title != "Yearly availability by mean repair time" {
-		t.Errorf("the title is %q", f.Title)
+	drawn := c.Figure()
+	if drawn.Title != "Availability over a year, by mean repair time" {
+		t.Errorf("the title is %q", drawn.Title)
 	}
-	for phrase, want := range map[string]int{"wear.repair": 0, "loses acknowledged data": 1, "cannot rule out": 1, "up to 134": 1} {
-		if got := strings.Count(f.Caption, phrase); got != want {
-			t.Errorf("%q occurs %d times, want %d: %s", phrase, got, want, f.Caption)
+	var caption strings.Builder
+	if err := plots.WriteCaption(&caption, drawn.Figure); err != nil {
+		t.Fatal(err)
+	}
+	// Without a goal, the allowance for unobserved failures says little.
+	for phrase, want := range map[string]int{"wear.repair": 0, "loses acknowledged data": 1, "cannot rule out": 1, "up to 134": 0} {
+		if got := strings.Count(caption.String(), phrase); got != want {
+			t.Errorf("%q occurs %d times, want %d: %s", phrase, got, want, &caption)
 		}
 	}
-	if got := midSentence("MTTR in hours"); got != "MTTR in hours" {
+	if got := chart.MidSentence("MTTR in hours"); got != "MTTR in hours" {
 		t.Errorf("an abbreviation became %q", got)
 	}
 }
 
-// Two replicas are less available than one, so no line may lead from one to three.
-func TestSkippedCountsAreNotInterpolated(t *testing.T) {
-	for replicas, want := range map[string]bool{"[1, 3, 5]": true, "[1, 2, 3]": false} {
-		c, _ := madeUp(t, curveScenario+"  axes: {systems.db.replicas: "+replicas+"}", nil)
-		if got := c.nines(c.curves(c.Axes[0])).Discrete; got != want {
-			t.Errorf("the figure of %s is discrete: %t", replicas, got)
-		}
+// Two replicas are less available than one, so the axis names no count that was not tried.
+func TestSkippedCountsAreNotNamed(t *testing.T) {
+	c, _ := madeUp(t, curveScenario+"  axes: {systems.db.replicas: [1, 3, 5]}", nil)
+	var ticks []string
+	for _, tick := range pictureOf(t, c.Figure(), plots.SingleColumn).across {
+		ticks = append(ticks, tick.label)
+	}
+	if got := strings.Join(ticks, " "); got != "1 3 5" {
+		t.Errorf("the ticks are %s", got)
 	}
 }

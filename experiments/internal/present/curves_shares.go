@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"nines/experiments"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/year"
@@ -68,28 +71,21 @@ func (p *Page) shareTables(all []curve, values []int) {
 	}
 }
 
-// shareCurves draws each reported share along the lines of a figure of the availability.
-func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
-	axis := lines[0].axis
-	for _, s := range estimatedShares(resultsOnLines(lines...)) {
-		f := plots.Curve{
-			Title: s.Measure + " over a year, by " + cmp.Or(midSentence(cmp.Or(axis.Labels, new(CurveLabels)).X), axis.Label, "variant"),
-			X:     axis.plotted(), Y: plots.Axis{Label: s.Label + ", %"}, Provenance: c.provenance(),
-			Caption: "Values cover the whole year, with and without faults. The confidence interval allows for time that was not simulated.",
+// shareCurve draws a reported share along the lines of a figure of the availability.
+func (a *curvesArtist) shareCurve(s *chart.Style, share year.Share, lines []curve) plots.Curve {
+	q := chart.Quantity{Label: chart.Capital(share.Label), TableLabel: share.Label, Dimension: axes.Share}
+	if a.file != nil {
+		for _, v := range a.file.Variants {
+			if i := slices.IndexFunc(v.Asked, func(e experiments.Expression) bool { return e.Text == share.Measure }); i >= 0 {
+				q.Label = s.Measure(v.Asked[i], nil)
+			}
 		}
-		for _, v := range lines {
-			f.Lines = append(f.Lines, plots.Line{Name: v.Name, Points: v.shareSamples(s)})
-		}
-		all = append(all, f)
 	}
-	return all
-}
-
-// shareSamples returns a ratio measure at each axis value of a line, in per cent.
-func (v curve) shareSamples(s year.Share) []plots.Sample {
-	line, _ := v.plotted()
-	for k, p := range v.points {
-		line.Points[k].Y = inPercent(p.estimateOf(s.Measure))
-	}
-	return line.Points
+	f, _ := a.curveOf(s, lines, q, func(p YearPoint) plots.Estimate {
+		e := cmp.Or(p.estimateOf(share.Measure), &noEstimate)
+		return plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}
+	})
+	f.Title = cmp.Or(a.asked.Title, s.Language.Format("{1} over a year, by {2}", q.Label, a.axisWords(s, lines[0].axis)))
+	f.Caption = "Values cover the whole year, with and without faults. The confidence interval allows for time that was not simulated. " + f.Caption
+	return f
 }

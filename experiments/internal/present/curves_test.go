@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/figures"
@@ -206,7 +207,8 @@ func TestCrossingsOfKnownCurves(t *testing.T) {
 
 func drawnCurves(t *testing.T, c *Curves, format figures.Format) string {
 	var b strings.Builder
-	for _, f := range c.Figures() {
+	drawn, _ := c.Figures(Source{}, experiments.Figure{})
+	for _, f := range drawn {
 		if err := f.Write(&b, format, plots.Style{}); err != nil {
 			t.Fatal(err)
 		}

@@ -33,11 +33,6 @@ func (c *Curves) arrange(file *experiments.File) {
 		return
 	}
 	c.Axes = []CurveAxis{c.variantAxis(file)}
-	for i, p := range c.Points {
-		if own := p.having(file.Study.Axes); len(own) < len(file.Study.Axes) {
-			c.Axes[0].Values[i] = p.name(own)
-		}
-	}
 }
 
 // pointCount returns how many configurations lie on the lines of an axis.
@@ -156,16 +151,4 @@ func (c *Curves) onOwnValues(v curve) curve {
 	line.Crossings = a.crossings(c.pointsOn(line))
 	a.Lines = []CurveLine{line}
 	return c.curves(a)[0]
-}
-
-// fits reports whether one of the stored VariantAxes is consistent with the stored configurations.
-func (c *Curves) fits(a CurveAxis) bool {
-	points := slices.Clone(c.Points)
-	for i, p := range points {
-		isOnLine := func(l CurveLine) bool { return slices.Contains(l.Points, i) }
-		if p.Coordinates[a.Path] == "" && len(a.Values) > 0 && !slices.ContainsFunc(a.Lines, isOnLine) { // its variant lacks the axis, so any value will do
-			points[i].Coordinates = map[string]string{a.Path: a.Values[0]}
-		}
-	}
-	return a.Path != "" && a.isConsistentWith(points)
 }

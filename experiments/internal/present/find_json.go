@@ -7,6 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
@@ -66,6 +68,7 @@ type storedGoal struct {
 	Value     float64  `json:"value"`
 	Tolerance float64  `json:"tolerance,omitempty"`
 	Yearly    bool     `json:"yearly"`
+	Label     string   `json:"label,omitempty"` // the measure in words, for figures
 }
 
 // unitName is the name under which an experiments.Unit is stored.
@@ -90,16 +93,24 @@ func (n unitName) factor() float64 {
 func storedGoals(goals []find.Goal) (all []storedGoal) {
 	for _, g := range goals {
 		u := unitNames[g.Expression.Unit()]
-		all = append(all, storedGoal{g.Text, g.Expression.Text, u, g.Expression.Measure.Counts, g.Relation, g.Value / u.factor(), g.Tolerance / u.factor(), g.Yearly})
+		all = append(all, storedGoal{g.Text, g.Expression.Text, u, g.Expression.Measure.Counts, g.Relation, g.Value / u.factor(), g.Tolerance / u.factor(), g.Yearly, measureWords(g.Expression)})
 	}
 	return all
+}
+
+// measureWords says a measure in words. One that was read from a folder has only those that were stored.
+func measureWords(e experiments.Expression) string {
+	if e.Measure.Name == "" {
+		return e.Measure.Label
+	}
+	return chart.NewStudy(nil, language.English).Style(experiments.Labels{}, experiments.View{}).Measure(e, nil)
 }
 
 // goal rebuilds enough of a goal to display it. The result cannot be evaluated.
 func (x storedGoal) goal() find.Goal {
 	return find.Goal{Yearly: x.Yearly, Expectation: experiments.Expectation{
 		Text: x.Text, Relation: x.Relation, Value: x.Value * x.Unit.factor(), Tolerance: x.Tolerance * x.Unit.factor(),
-		Expression: experiments.Expression{Text: x.Measure, Measure: &experiments.Measure{Unit: x.Unit.unit(), Counts: x.Counts}},
+		Expression: experiments.Expression{Text: x.Measure, Measure: &experiments.Measure{Unit: x.Unit.unit(), Counts: x.Counts, Label: x.Label}},
 	}}
 }
 

@@ -91,8 +91,13 @@ func (s *Search) Tell(p *Page) {
 
 // Figure draws the goal that decides against the cost.
 func (s *Search) Figure() figures.Drawn {
-	f := s.Result.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})
-	f.Title, f.Caption = addTopCaveat(s.RankedCaveats, f.Title, f.Caption)
+	stored := *s.Result // as a folder has it, so that plot draws the same
+	stored.Goals = nil
+	for _, g := range storedGoals(s.Result.Goals) {
+		stored.Goals = append(stored.Goals, g.goal())
+	}
+	f := stored.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})
+	f.Title, f.Provenance.Caveat = addTopCaveat(s.RankedCaveats, f.Title)
 	return figures.Drawn{Name: "frontier", Figure: f}
 }
 

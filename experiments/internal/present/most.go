@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
+	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/present/digits"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
@@ -41,6 +42,7 @@ type Capacity struct {
 	Variants    []limit     `json:"variants,omitempty"` // if there are several
 	Interrupted bool        `json:"interrupted,omitempty"`
 	Results     string      `json:"results,omitempty"`
+	Label       string      `json:"label,omitempty"` // the path in words, for the figure
 
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
 	RankedCaveats caveat.List        `json:"rankedCaveats,omitempty"`
@@ -406,7 +408,10 @@ func percentBeside(share, limit float64) string {
 func (c *Capacity) Figure() figures.Drawn {
 	file := experiments.File{Name: c.Scenario}
 	f := c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})
-	f.Title, f.Caption = addTopCaveat(c.RankedCaveats, f.Title, f.Caption)
+	if c.Label != "" {
+		f.X.TableLabel, f.X.Label = f.X.Label, chart.Capital(c.Label)+strings.Replace(strings.TrimPrefix(f.X.Label, c.Path), "/s", "per second", 1)
+	}
+	f.Title, f.Provenance.Caveat = addTopCaveat(c.RankedCaveats, f.Title)
 	return figures.Drawn{Name: "capacity", Figure: f}
 }
 

@@ -60,6 +60,6 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	if shown == nil {
 		f.Caption, f.Rows = "No failure was simulated.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
 	}
-	f.Title, f.Caption = addTopCaveat(w.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Provenance.Caveat = addTopCaveat(w.RankedCaveats, f.Title)
 	return figures.Drawn{Name: "losses", Title: "Impact of each failure", Alt: w.Headline(), Figure: f}
 }

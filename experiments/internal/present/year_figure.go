@@ -50,7 +50,7 @@ func (y *AllYears) Figure() figures.Drawn {
 			Seed:   uint64(y.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", y.Hash),
 		},
 	}
-	f.Title, f.Caption = addTopCaveat(y.RankedCaveats, f.Title, f.Caption)
+	f.Title, f.Provenance.Caveat = addTopCaveat(y.RankedCaveats, f.Title)
 	row := func(name string, e year.Estimate) plots.Row {
 		return plots.Row{Name: name, Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}}
 	}

@@ -39,6 +39,9 @@ func (l Language) Tag() string {
 	return string(English)
 }
 
+// Builtin returns the language itself. It tells the languages of nines from those of other programs.
+func (l Language) Builtin() Language { return l }
+
 // emptyLines matches the separator between paragraphs.
 var emptyLines = regexp.MustCompile(`\n(?:[ \t]*\n)+`)
 

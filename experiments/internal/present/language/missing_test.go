@@ -112,7 +112,7 @@ func shown() (all []string) {
 	all = strings.Split(strings.ReplaceAll(string(rare), "\r", ""), "\n")
 	list, _ := os.ReadFile("../../lab/glance/testdata/words.txt") // likewise
 	glanced := strings.FieldsFunc(string(list), func(r rune) bool { return r == '\r' || r == '\n' })
-	for _, word := range append(glanced, plots.OwnWords()...) {
+	for _, word := range slices.Concat(glanced, plots.OwnWords(), plots.LegendWords()) {
 		number := "7"
 		if slices.Contains(glanced, word+"s") {
 			number = "1"
@@ -251,9 +251,9 @@ func TestRunsAreTranslated(t *testing.T) {
 	}
 	needed, others := composed(t)
 	slices.Sort(needed)
-	isPath := regexp.MustCompile(`^\w+(\.\w+)+$`)
+	isSaid := regexp.MustCompile(`\p{Han}`) // labels are translated before a figure is composed
 	for _, text := range slices.Compact(slices.Clone(needed)) {
-		if _, whole := zh.Lookup(text); !whole && !isPath.MatchString(text) {
+		if _, whole := zh.Lookup(text); !whole && !isSaid.MatchString(text) {
 			t.Errorf("zh lacks:\n< %s", text)
 		}
 	}
@@ -272,7 +272,8 @@ func TestRunsAreTranslated(t *testing.T) {
 			}
 			return !strings.Contains(program, strings.ToLower(strings.Trim(words, " .,;:")))
 		}
-		if isWritten(e) || e.Section == language.Aliases || e.Section == language.Briefs || !slices.ContainsFunc(e.Words, isGone) {
+		isOfAxes := path.Base(e.File) == "axes.txt" // package decode holds those against the keys
+		if isWritten(e) || isOfAxes || e.Section == language.Aliases || e.Section == language.Briefs || !slices.ContainsFunc(e.Words, isGone) {
 			continue
 		}
 		with, without := language.Without(-1), language.Without(i)
