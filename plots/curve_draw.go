@@ -65,6 +65,8 @@ func (a Availability) compose(width float64) *sheet {
 	d.drawFrame(sides, frameHeight(width))
 	if a.X.Categories != nil {
 		d.dodge()
+	} else {
+		d.columns(d.frame, notches(ticks, d.x.scale))
 	}
 	d.goal()
 	d.drawData()

@@ -107,8 +107,9 @@ func (p *page) foot(f frame, values []notch, name string) {
 
 // axisName writes the name of the lower axis in the middle, if it has one.
 func (p *page) axisName(f frame, name string) {
-	for _, line := range named.balanced(bracketed(name), float64(0.85*(f.right-f.left))) { // a wider font grows to the right
-		p.write(named, line, (f.left+f.right)/2, p.y+named.ascent(), 0.5)
+	middle := (f.left + f.right) / 2
+	for _, line := range named.balanced(bracketed(name), float64(1.7*min(middle, p.width-middle))) { // a wider font grows to the right
+		p.write(named, line, middle, p.y+named.ascent(), 0.5)
 		p.y += named.line()
 	}
 }

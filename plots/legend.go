@@ -1,6 +1,9 @@
 package plots
 
-import "slices"
+import (
+	"math"
+	"slices"
+)
 
 // Legend says where the lines of a figure are named, and what they are called there.
 type Legend struct {
@@ -116,8 +119,18 @@ type keyBlock struct {
 	width, height float64
 }
 
-// block lays the entries out in rows of a width, or one below the other.
-func (k key) block(width float64, isColumn bool) (b keyBlock) {
+// rows lays the entries out across a width. The title has a row of its own if that takes no further one,
+// so that no entry is left alone.
+func (k key) rows(width float64) keyBlock {
+	flowing, headed := k.block(width, 0), k.block(width, 1)
+	if k.Title != "" && headed.height == flowing.height {
+		return headed
+	}
+	return flowing
+}
+
+// block lays the entries out in rows of a width. So many of the first have a row each.
+func (k key) block(width float64, alone int) (b keyBlock) {
 	entries := k.entries
 	if k.Title != "" && len(entries) > 0 {
 		entries = slices.Concat([]keyEntry{{name: k.Title}}, entries)
@@ -126,7 +139,7 @@ func (k key) block(width float64, isColumn bool) (b keyBlock) {
 		entries = slices.Concat(entries, []keyEntry{{name: k.Note}})
 	}
 	x, row := 0.0, 0
-	for _, e := range entries {
+	for n, e := range entries {
 		indent := float64(keyWidth + keyGap)
 		if e.sample == nil {
 			indent = 0
@@ -135,7 +148,7 @@ func (k key) block(width float64, isColumn bool) (b keyBlock) {
 			}
 		}
 		for i, line := range named.wrap(e.name, width-indent) {
-			if isFull := x+indent+named.room(line) > width; x > 0 && (isColumn || isFull || i > 0) {
+			if isFull := x+indent+named.room(line) > width; x > 0 && (n <= alone || isFull || i > 0) {
 				x, row = 0, row+1
 			}
 			b.cells, e.sample = append(b.cells, keyCell{keyEntry{line, e.sample}, x, x + indent, row}), nil
@@ -164,7 +177,7 @@ func (p *page) keyAcross(k key, place LegendPlace, left float64) {
 	if k.Place != place || k.isEmpty() {
 		return
 	}
-	b := k.block(p.right()-margin, false)
+	b := k.rows(p.right() - margin)
 	if place == LegendBottom {
 		p.y += keyPadding
 	}
@@ -173,7 +186,7 @@ func (p *page) keyAcross(k key, place LegendPlace, left float64) {
 }
 
 // column returns the legend as one column, for a sheet of a width.
-func (k key) column(width float64) keyBlock { return k.block(float64(keyShare*width), true) }
+func (k key) column(width float64) keyBlock { return k.block(float64(keyShare*width), math.MaxInt) }
 
 // widthBeside returns what the legend takes to the right of a frame.
 func (k key) widthBeside(width float64) float64 {
