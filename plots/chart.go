@@ -46,14 +46,10 @@ func newChart(title string, width float64, p Provenance, x, y Axis, trails []Tra
 }
 
 // coordinates returns all that the axes need room for.
-func (c *chart) coordinates(x Axis) (xs, ys []float64) {
-	from, to := x.limits()
+func (c *chart) coordinates() (xs, ys []float64) {
 	for _, s := range slices.Concat(c.spots...) {
 		if s.x.isDrawn() {
-			xs = append(xs, s.x.at, s.x.low, s.x.high)
-		}
-		if s.x.at >= from && s.x.at <= to {
-			ys = append(ys, s.y.at, s.y.low, s.y.high)
+			xs, ys = append(xs, s.x.at, s.x.low, s.x.high), append(ys, s.y.at, s.y.low, s.y.high)
 		}
 	}
 	return xs, ys
@@ -97,7 +93,7 @@ func (c *chart) whiskerUp(i int, s spot, style lineStyle, capped float64) {
 // markers would hide it.
 func (c *chart) marker(i int, s spot, later []point, isOpen bool) {
 	style, at := styleOf(i), c.at(i, s)
-	if size := beneath(at, later); isOpen {
+	if size := style.beneath(at, later); isOpen {
 		c.add(style.outlined(style.shape, at, size))
 	} else {
 		c.add(style.sized(at, size))

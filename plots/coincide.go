@@ -132,13 +132,17 @@ func (p *page) shade(style lineStyle, r ribbon) {
 	}
 }
 
-// beneath returns how large a marker must be to show around the later ones at its place.
-func beneath(at point, later []point) (size float64) {
-	size = 1
+// beneath returns how large a marker of this style must be to show around the later ones that lie on it.
+func (l lineStyle) beneath(at point, later []point) (size float64) {
+	const sizeMax = 2.7
+	size, step := 1.0, 0.55
+	if isTriangle := len(l.shape) == 3; isTriangle { // which covers the least of its circle
+		step = 0.85
+	}
 	for _, p := range later {
-		if math.Abs(p.x-at.x) < coinciding && math.Abs(p.y-at.y) < coinciding {
-			size += 0.55
+		if distance(p.x-at.x, p.y-at.y) < markerRadius {
+			size += step
 		}
 	}
-	return min(size, 2.65)
+	return min(size, sizeMax)
 }

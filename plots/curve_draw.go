@@ -47,7 +47,7 @@ func (a Availability) compose(width float64) *sheet {
 	}
 	d := &curveDraw{Curve: a.Curve, annotations: a.drawn(), isDodged: isDodged, isJoined: a.X.Categories == nil && !a.Discrete}
 	d.chart = newChart(a.Title, width, a.Provenance, a.X, a.Y, a.trails(), a.Legend)
-	xs, ys := d.coordinates(a.X)
+	xs, ys := d.coordinates()
 	for i, l := range a.Lines {
 		if d.levels = append(d.levels, missing); l.isLevel() {
 			d.levels[i], d.spots[i], d.chart.trails[i].Stops = d.spots[i][0].y, nil, nil

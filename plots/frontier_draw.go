@@ -19,7 +19,7 @@ func (f Frontier) compose(width float64) *sheet {
 	f.Y.demandMeasure()
 	d := frontierDraw{f, newChart(f.Title, width, f.Provenance, f.X, f.Y, f.Trails, f.Legend)}
 	d.fillKey()
-	xs, ys := d.coordinates(f.X)
+	xs, ys := d.coordinates()
 	d.x, d.y = f.X.ruler(xs, Axis.valueSpan), f.Y.ruler(ys, Axis.valueSpan)
 	height := frameHeight(width) + frontierTaller
 	d.drawFrame(d.divide("", height), height)

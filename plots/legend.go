@@ -75,7 +75,7 @@ const (
 
 // add appends an entry, unless its name is empty in the picture.
 func (k *key) add(name string, sample func(*page, point)) {
-	if name = k.name(name); name != "" {
+	if name = k.name(name); len(rowName(name, math.Inf(1))) > 0 {
 		k.entries = append(k.entries, keyEntry{name, sample})
 	}
 }
@@ -119,36 +119,40 @@ type keyBlock struct {
 	width, height float64
 }
 
-// rows lays the entries out across a width. The title has a row of its own if that takes no further one,
-// so that no entry is left alone.
+// rows lays the entries out across a width. If that takes several rows, they stand in columns, unless
+// those would take more.
 func (k key) rows(width float64) keyBlock {
-	flowing, headed := k.block(width, 0), k.block(width, 1)
-	if k.Title != "" && headed.height == flowing.height {
-		return headed
+	flowing := k.block(width, nil)
+	if flowing.height <= named.line() {
+		return flowing
+	}
+	for columns := 2; columns <= len(k.entries); columns++ {
+		widths := make([]float64, columns)
+		for i, e := range k.entries {
+			widths[i%columns] = max(widths[i%columns], keyWidth+keyGap+named.room(e.name)+keyGap)
+		}
+		tabs := []float64{0}
+		for i, w := range widths {
+			tabs = append(tabs, tabs[i]+w)
+		}
+		if aligned := k.block(width, tabs[:columns]); tabs[columns]-keyGap <= width && aligned.height <= flowing.height {
+			return aligned
+		}
 	}
 	return flowing
 }
 
-// block lays the entries out in rows of a width. So many of the first have a row each.
-func (k key) block(width float64, alone int) (b keyBlock) {
-	entries := k.entries
-	if k.Title != "" && len(entries) > 0 {
-		entries = slices.Concat([]keyEntry{{name: k.Title}}, entries)
-	}
-	if k.Note != "" {
-		entries = slices.Concat(entries, []keyEntry{{name: k.Note}})
-	}
+// block lays the entries out in rows of a width. With tabs, the entries begin at these places, and the
+// title and the note have rows of their own.
+func (k key) block(width float64, tabs []float64) (b keyBlock) {
 	x, row := 0.0, 0
-	for n, e := range entries {
+	add := func(e keyEntry, beginsRow bool) {
 		indent := float64(keyWidth + keyGap)
 		if e.sample == nil {
 			indent = 0
-			if x > 0 {
-				x += keyWidth // the note is no part of the last name
-			}
 		}
-		for i, line := range named.wrap(e.name, width-indent) {
-			if isFull := x+indent+named.room(line) > width; x > 0 && (n <= alone || isFull || i > 0) {
+		for i, line := range rowName(e.name, width-indent) {
+			if isFull := x+indent+named.room(line) > width; b.cells != nil && (beginsRow || isFull || i > 0) {
 				x, row = 0, row+1
 			}
 			b.cells, e.sample = append(b.cells, keyCell{keyEntry{line, e.sample}, x, x + indent, row}), nil
@@ -157,6 +161,19 @@ func (k key) block(width float64, alone int) (b keyBlock) {
 			x += max(keyGap, entryGap-(named.room(line)-named.width(line)))
 		}
 	}
+	if len(k.entries) > 0 {
+		add(keyEntry{name: k.Title}, false)
+	}
+	for i, e := range k.entries {
+		if tabs != nil {
+			x = tabs[i%len(tabs)]
+		}
+		add(e, tabs != nil && i%len(tabs) == 0)
+	}
+	if x > 0 {
+		x += keyWidth // the note is no part of the last name
+	}
+	add(keyEntry{name: k.Note}, tabs != nil)
 	return b
 }
 
@@ -186,7 +203,7 @@ func (p *page) keyAcross(k key, place LegendPlace, left float64) {
 }
 
 // column returns the legend as one column, for a sheet of a width.
-func (k key) column(width float64) keyBlock { return k.block(float64(keyShare*width), math.MaxInt) }
+func (k key) column(width float64) keyBlock { return k.block(float64(keyShare*width), []float64{0}) }
 
 // widthBeside returns what the legend takes to the right of a frame.
 func (k key) widthBeside(width float64) float64 {

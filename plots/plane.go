@@ -179,7 +179,7 @@ func (d *planeDraw) arrow(i int) {
 				later = append(later, d.at(other.During))
 			}
 		}
-		d.add(style.sized(d.at(a.During), beneath(d.at(a.During), later)))
+		d.add(style.sized(d.at(a.During), style.beneath(d.at(a.During), later)))
 	}
 }
 

@@ -70,7 +70,7 @@ func (l lineStyle) marker(at point) path { return l.sized(at, 1) }
 
 // sized returns the marker, some times as large.
 func (l lineStyle) sized(at point, size float64) path {
-	return path{points: placed(l.shape, at, size*markerRadius), fill: l.colour, stroke: white, width: 0.8}
+	return path{points: placed(l.shape, at, size*markerRadius), fill: l.colour, stroke: white, width: 0.4}
 }
 
 // onward returns an open triangle that points to the right.
