@@ -139,7 +139,11 @@ func (a *app) remarkOn(drawn []figures.Drawn, missing []figures.Missing, f *plot
 	view := f.figure.asked.View
 	for _, m := range missing {
 		if m.IsRefused && (view.X != experiments.AxisView{} || view.Y != experiments.AxisView{}) {
-			return misused("figure %d (%s): %s\n--figure N applies the flags to one figure only", m.Number, m.Kind, m.Why)
+			hint := ""
+			if len(drawn) > 1 {
+				hint = "\n--figure N applies the flags to one figure only"
+			}
+			return misused("figure %d (%s): %s%s", m.Number, m.Kind, m.Why, hint)
 		}
 	}
 	for _, remark := range figures.Remarks(missing) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
@@ -93,12 +94,28 @@ func ReadView(v experiments.AxisView, d Dimension) (r Range, err error) {
 		return r, fmt.Errorf("the range from %s to %s is empty; write the lower end first", v.From, v.To)
 	case d == Share && r.From == 1:
 		return r, errors.New("the range from 100% on is empty")
+	case r.isTooNarrow(d, v.Scale):
+		return r, fmt.Errorf("the range from %s on is too narrow for its scale", v.From)
 	case (d == Share || d == Time) && r.To == 0:
 		return r, fmt.Errorf("the range up to %s is empty", v.To)
 	case v.Scale == Log && !r.SuitsLogarithms():
 		return r, errors.New("a logarithmic scale has no place for 0 or less; give a range above 0, or use the linear scale")
 	}
 	return r, nil
+}
+
+// isTooNarrow tells whether the ends differ only in digits that an axis does not show. Only an axis of
+// nines tells shares near 100% apart.
+func (r Range) isTooNarrow(d Dimension, scale string) bool {
+	const finest, finestShare = 1e-6, 1e-13
+	if d == Share {
+		r.To = min(r.To, 1)
+	}
+	size, width := math.Abs(r.From), r.To-r.From
+	if scale == Nines {
+		return width < max(finest*(1-r.From), finestShare)
+	}
+	return width < finest*size
 }
 
 // SuitsLogarithms tells whether the ends that are given lie above 0.
@@ -117,6 +134,10 @@ func (d Dimension) end(text string, open float64) (float64, error) {
 	}
 	if number, err := strconv.ParseFloat(text, 64); err == nil && number == 0 {
 		return 0, nil // in any unit
+	}
+	// A computed time to a loss may be far longer than any that is simulated.
+	if years, err := strconv.ParseFloat(strings.TrimSuffix(text, "y"), 64); d == Time && strings.HasSuffix(text, "y") && err == nil && years > 0 && years < numberMax {
+		return years * float64(365*24*time.Hour), nil
 	}
 	readAs := d
 	if d == Machines {
