@@ -82,7 +82,30 @@ func (p *picture) quantity(measures []experiments.Expression, mayFail bool) char
 	case u == experiments.Share && !hasOffered:
 		q.Edge = p.style.Rename(p.say("in all runs"))
 	}
+	if period := p.period(measures); period > 0 {
+		q.Label = p.say("{1} within {2}", q.Label, p.style.Duration(float64(period)))
+	}
 	return q
+}
+
+// period returns how long the runs are in which some measures count events, if that is part of their
+// meaning and the same for all points. Otherwise it is 0.
+func (p *picture) period(measures []experiments.Expression) (length time.Duration) {
+	const mission = time.Hour // a shorter run is an incident, whose outcome does not depend on when the run ends
+	for _, point := range p.all() {
+		w := p.scenario(point).Window
+		if length != 0 && w.To.Sub(w.From) != length {
+			return 0
+		}
+		length = w.To.Sub(w.From)
+	}
+	isOverAll := func(m experiments.Expression) bool {
+		return m.Event != nil && m.Args["when"] == "" && (m.Unit() == experiments.Count || m.Unit() == experiments.Chance && length >= mission)
+	}
+	if slices.ContainsFunc(measures, func(m experiments.Expression) bool { return !isOverAll(m) }) {
+		return 0
+	}
+	return length
 }
 
 // rare tells whether some measure has a computed value that is too small for per cent, or

@@ -14,15 +14,6 @@ import (
 // A picture has words, which package chart chooses. Its table and the name of its file have the names
 // of the scenario, which this file composes, because scripts read them.
 
-// named puts the unit of shares behind a label. Times have theirs from the figure, and
-// the labels of plain numbers hold it.
-func named(label string, u experiments.Unit) string {
-	if u.Percent() {
-		return label + ", %"
-	}
-	return label
-}
-
 // label says in a table what some measures of one axis are, without the unit of shares and times.
 func label(measures []experiments.Expression) string {
 	first := measures[0]

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
@@ -320,7 +321,7 @@ func annotationOf(points []YearPoint, shares []year.Share) (more plots.Annotatio
 // explain gives a figure of the availability its title and its caption.
 func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title string, lines []curve, points []YearPoint) {
 	lead := slices.MinFunc(lines, goalCrossingFirst)
-	lead.axis.With = a.lockstepLabels(s, lead.axis)
+	lead.axis.With = a.lockstepLabels(s.In(language.English), lead.axis)
 	statesVerdict := title != "" || lead.goal > 0 && lead.axis.Path != ""
 	var caption []string
 	if missing := countOf(points, func(p YearPoint) bool { return p.Coordinates != nil && !p.estimated() }); missing > 0 {
@@ -380,8 +381,10 @@ func (a *curvesArtist) lockstepLabels(s *chart.Style, axis CurveAxis) (labels []
 	return labels
 }
 
-// inWords replaces the keys and the names of lines in sentences of the answer by what the picture calls them.
+// inWords replaces the keys and the names of lines in sentences of the answer by words. The sentences are
+// English, so these words are too.
 func (a *curvesArtist) inWords(s *chart.Style, axis CurveAxis, text string) string {
+	s = s.In(language.English)
 	var pairs []string
 	for _, other := range a.allAxes() {
 		for _, l := range other.Lines {

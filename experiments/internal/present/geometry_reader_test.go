@@ -234,7 +234,7 @@ func rulersOf(ticks []mark, title string) (all []ruler) {
 		}
 		if factor, ok := labelUnits[unit]; ok {
 			v *= factor
-		} else if unit == "nines" || unit == "个 9" {
+		} else if unit == "nines" || unit == "9 的个数" {
 			v = 1 - math.Pow(10, -v)
 		}
 		values = append(values, v)
@@ -294,8 +294,8 @@ type datum struct {
 
 var keyPath = regexp.MustCompile(`[a-z]{2}\.[a-z]|=|\w\(`)
 
-// faults returns all that is untrue or unreadable in a picture of some data.
-func (p picture) faults(data []datum) (faults []string) {
+// textFaults returns all that is unreadable in a picture.
+func (p picture) textFaults() (faults []string) {
 	for i, t := range p.texts {
 		if t.left < 0 || t.bottom < 0 || t.right > p.width || t.top > p.height || strings.Contains(t.words, "…") {
 			faults = append(faults, fmt.Sprintf("%q is cut", t.words))
@@ -312,6 +312,14 @@ func (p picture) faults(data []datum) (faults []string) {
 	if share := (p.right - p.left) / p.width; share < 0.7-1e-3 {
 		faults = append(faults, fmt.Sprintf("the data have %.0f%% of the width", 100*share))
 	}
+	if len(p.across) < 2 || len(p.upward) < 2 {
+		faults = append(faults, fmt.Sprintf("an axis has too few ticks: %v, %v", p.across, p.upward))
+	}
+	return faults
+}
+
+// faults returns all that is untrue or unreadable in a picture of some data.
+func (p picture) faults(data []datum) []string {
 	fewest := []string{fmt.Sprintf("the ticks are on no scale: %v (%s), %v (%s)", p.across, p.title(false), p.upward, p.title(true))}
 	for i, x := range rulersOf(p.across, p.title(false)) {
 		for k, y := range rulersOf(p.upward, p.title(true)) {
@@ -320,7 +328,7 @@ func (p picture) faults(data []datum) (faults []string) {
 			}
 		}
 	}
-	return append(faults, fewest...)
+	return append(p.textFaults(), fewest...)
 }
 
 // misplaced compares the markers with the data. A marker may be left out only where its neighbour has no room for it.

@@ -218,3 +218,35 @@ func TestDrawnGeometryCatches(t *testing.T) {
 		}
 	}
 }
+
+// Any view is drawn so that its words can be read, or is refused.
+func TestRandomViews(t *testing.T) {
+	ends := [][]string{
+		{"auto", "0", "1e-9", "0.1%", "50%", "90%", "99.9%", "99.9999999%", "99.99999991%", "100%"},
+		{"auto", "0", "1ns", "1ms", "100ms", "1s", "1.0000001s", "1h", "40d", "289y", "291y"},
+		{"auto", "-1", "0", "1", "2", "5", "12", "1e15", "10/s"},
+	}
+	for seed := range tier.Size[uint64](t, 40, 400) {
+		r := rand.New(rand.NewPCG(seed, 20))
+		view := func() experiments.AxisView {
+			of := ends[r.IntN(len(ends))]
+			i, k := r.IntN(len(of)), r.IntN(len(of))
+			return experiments.AxisView{Scale: []string{"", "linear", "log", "nines"}[r.IntN(4)], From: of[min(i, k)], To: of[max(i, k)]}
+		}
+		measure := []string{"yield(users)", "stale(users)", "latency(users, p99)"}[r.IntN(3)]
+		file := randomStudy(t, r, measure, "")
+		result, err := run.Execute(file, run.Options{Seed: seed, Study: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 10 {
+			file.Figures[0].View = experiments.View{X: view(), Y: view(), Legend: []string{"top", "bottom", "none"}[r.IntN(3)]}
+			drawn, _ := figures.Draw(result)
+			for _, d := range drawn {
+				if faults := pictureOf(t, d, plots.SingleColumn).textFaults(); faults != nil {
+					t.Errorf("seed %d, %+v: %s", seed, file.Figures[0].View, faults[0])
+				}
+			}
+		}
+	}
+}

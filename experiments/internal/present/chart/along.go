@@ -62,7 +62,7 @@ func (s *Style) along(path string, values []string, view experiments.AxisView) (
 	a.Scale, a.Percents = scaleAlong(view.Scale, r, reading.Dimension, numbers), reading.Dimension == axes.Share
 	a.Range = rangeOf(r, func(v float64) float64 { return factor * v })
 	s.nameNumbers(&a, path, reading, numbers)
-	return a, cmp.Or(err, someShown(r, a.Scale, numbers))
+	return a, cmp.Or(err, someShown(r, a.Scale, numbers), tooLong(r, a.Durations))
 }
 
 // nameNumbers gives an axis of numbers its unit, or names its values where no unit would serve.
@@ -80,7 +80,7 @@ func (s *Style) nameNumbers(a *Along, path string, reading axes.Reading, numbers
 		}
 	}
 	isTime := reading.Dimension == axes.Time
-	a.Durations = isTime && numbers[0] >= 0 && numbers[len(numbers)-1] < 290*year // a plot has no place for other durations
+	a.Durations = isTime && numbers[0] >= 0 && numbers[len(numbers)-1] < longest // a plot has no place for other durations
 	isBinary := reading.Dimension == axes.Size || reading.Dimension == axes.Bandwidth
 	switch {
 	case isRenamed, isTime && !a.Durations, isBinary && len(names) <= namedMax:
@@ -201,7 +201,7 @@ func (s *Style) spoken(path, value string, keepsFamily bool) string {
 	switch number := reading.Numbers[value]; {
 	case reading.AreMeans && keepsFamily:
 	case reading.Dimension == axes.Time:
-		said = s.duration(number)
+		said = s.Duration(number)
 	case reading.AreMeans, reading.Dimension == axes.Machines:
 		said = digits(number)
 	case reading.Dimension == axes.Share:
@@ -226,18 +226,32 @@ func (s *Study) reading(path string) axes.Reading {
 
 const year = float64(365 * 24 * time.Hour)
 
-// timeUnits are those that people count in, the largest first.
-var timeUnits = []struct {
+// timeUnit is a unit with its singular and its plural, and its size in nanoseconds.
+type timeUnit struct {
 	one, many string
 	size      float64
-}{
+}
+
+// longest is the longest duration for which a plot has a place.
+const longest = 290 * year
+
+// tooLong returns an error if a range has an end for which an axis of durations has no place.
+func tooLong(r axes.Range, areDurations bool) error {
+	if areDurations && (r.From >= longest || r.To >= longest && !math.IsInf(r.To, 1)) {
+		return errors.New("its range must end before 290 years")
+	}
+	return nil
+}
+
+// timeUnits are those that people count in, the largest first.
+var timeUnits = []timeUnit{
 	{"year", "years", year}, {"day", "days", float64(24 * time.Hour)}, {"h", "h", float64(time.Hour)}, {"min", "min", float64(time.Minute)},
 	{"s", "s", 1e9}, {"ms", "ms", 1e6}, {"µs", "µs", 1e3}, {"ns", "ns", 1},
 }
 
-// duration prints nanoseconds as a whole number below 1000 if some unit gives one, and otherwise in the
+// Duration prints nanoseconds as a whole number below 1000 if some unit gives one, and otherwise in the
 // largest unit that they have a whole of.
-func (s *Style) duration(nanoseconds float64) string {
+func (s *Style) Duration(nanoseconds float64) string {
 	if nanoseconds == 0 {
 		return "0 s"
 	}

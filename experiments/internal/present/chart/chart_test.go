@@ -126,7 +126,7 @@ func TestLegendSaysWhatDiffers(t *testing.T) {
 // A name changes what it is given, and nothing that only looks like it.
 func TestNamesAreWhole(t *testing.T) {
 	s := styled(map[string]string{"5": "5 probes", "probes": "never", "a": "b", "b": "a"}, experiments.View{})
-	if got := legendOf(s, "systems.web.check.fall=1", "systems.web.check.fall=5"); got != "|failed probes 1|5 probes" {
+	if got := legendOf(s, "systems.web.check.fall=1", "systems.web.check.fall=5"); got != "Failed probes:|1|5 probes" {
 		t.Errorf("the legend is %q", got)
 	}
 	if x := s.Along("systems.web.check.interval", []string{"5s", "90s"}); x.Names != nil {

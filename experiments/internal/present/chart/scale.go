@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/axes"
@@ -95,7 +96,6 @@ func complements(shares []float64) (rest []float64) {
 // scaleAlong returns the scale of the rising values of a study's axis. An author chose them, so their
 // spacing tells what was meant: 1, 2, 4, 8 are factors, and 5, 10, 15 … 100 are steps.
 func scaleAlong(own string, r axes.Range, d axes.Dimension, numbers []float64) plots.Scale {
-	numbers = slices.DeleteFunc(slices.Clone(numbers), func(v float64) bool { return !r.Holds(v) })
 	suited := plots.Linear
 	if rest := complements(numbers); d == axes.Share && len(rest) > 0 && rest[0] <= oneNine+1e-9 {
 		if slices.Reverse(rest); growByFactors(rest) {
@@ -207,7 +207,8 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 	case q.Failing:
 		a.factor = 1
 	case q.IsRare && q.Dimension == axes.Time:
-		a.factor, unit = 1/year, "years"
+		u := s.unitOfRareTimes()
+		a.factor, unit = 1/u.size, u.many
 	case q.IsRare && a.Scale != plots.Nines:
 		a.factor = 1
 	case q.Dimension == axes.Share:
@@ -229,7 +230,20 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 	if a.Range = rangeOf(r, convert); q.Goal != 0 {
 		a.Goal = convert(q.Goal)
 	}
-	return a, cmp.Or(err, someShown(r, a.Scale, named))
+	return a, cmp.Or(err, someShown(r, a.Scale, named), tooLong(r, a.Durations))
+}
+
+// unitOfRareTimes returns years, or the unit that the author's label ends with.
+func (s *Style) unitOfRareTimes() timeUnit {
+	for _, label := range s.Labels.Y {
+		label = strings.Replace(label, "hours", "h", 1)
+		for _, u := range timeUnits {
+			if strings.HasSuffix(label, "("+u.many+")") || strings.HasSuffix(label, ", "+u.many) {
+				return u
+			}
+		}
+	}
+	return timeUnits[0]
 }
 
 // failingShare returns 1 minus a share that an author has written, without the error of that subtraction.

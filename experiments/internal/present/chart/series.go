@@ -76,22 +76,22 @@ func differing(all []Series) []Series {
 	return reduced
 }
 
-// soleAxis returns the path of the axis in which some series differ, if they differ in nothing else.
+// soleAxis returns the path of the axis in which some series differ, if they differ in nothing else. It is
+// empty too if the author has named all their values, because those names stand by themselves.
 func (s *Style) soleAxis(all []Series) (path string) {
+	areNamed := true
 	for _, one := range all {
 		if one.Variant != "" || one.PartWords != "" || len(one.Settings) != 1 || path != "" && one.Settings[0].Path != path {
 			return ""
 		}
-		if path = one.Settings[0].Path; s.isOwn(one.Settings[0]) {
-			return "" // the author's names stand by themselves
-		}
+		path = one.Settings[0].Path
+		_, isNamed := s.ownValue(path, one.Settings[0].Text)
+		areNamed = areNamed && isNamed
+	}
+	if areNamed {
+		return ""
 	}
 	return path
-}
-
-func (s *Style) isOwn(c experiments.Setting) bool {
-	_, ok := s.ownValue(c.Path, c.Text)
-	return ok
 }
 
 // legend gives the lines of a figure the author's names in the table, and returns what the picture

@@ -73,6 +73,13 @@ func (s *Study) Style(labels experiments.Labels, view experiments.View) *Style {
 	return &Style{Study: s, Labels: labels, View: view, series: make(map[string]Series)}
 }
 
+// In returns the style in another language.
+func (s Style) In(l language.Language) *Style {
+	study := *s.Study
+	study.Language, s.Study = l, &study
+	return &s
+}
+
 // refuse notes an error of the view of an axis, and tells whether there is one.
 func (s *Style) refuse(axis string, err error) bool {
 	if err != nil {

@@ -67,7 +67,6 @@ var sentences = [][2]string{
 	{"line 7: faults.cut.for may not be changed: 20s → 0s", "第 7 行：不允许修改 faults.cut.for：20s → 0s"},
 	{"cut: yield(left, during cut) >= 99% is not met (result: 0%)", "未满足试验 cut 的 yield(left, during cut) >= 99%，实际为 0%"},
 	{"store.A1 is down already", "store.A1 已经宕机"},
-	{"balancer: rto", "balancer：恢复服务"}, // the variant, not the role
 	{"1 variant", "1 个方案"}, // in the label of a fault's row, if the name does not fit
 	{"simulation against theory: 3 of 3 formulas agree", "仿真与理论对比：3 个解析解中 3 个一致"},
 	{"calls(users, failed), 0 to 2000, run 0 of each variant, 0s to 46m", "各方案首次运行中的 calls(users, failed)，范围 0 至 2000，时间 0s 至 46m"},
