@@ -16,7 +16,7 @@ type Figure struct {
 	Baseline string   // of differences: the variant that the others are compared with
 	Fault    string   // of a plane: what it is before and during of
 	Labels   Labels
-	View View
+	View     View
 }
 
 // View is how an author wants a figure laid out. What is empty is chosen to suit the values.
