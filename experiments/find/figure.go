@@ -123,8 +123,15 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	if l.Unit != "" {
 		f.X.Label += ", " + l.Unit
 	}
+	isAnyLeftOut := false
 	for _, p := range l.Probes {
 		if p.Estimates == nil {
+			continue
+		}
+		// Runs that end before a queue can build up look good at any load.
+		hasVerdict := p.Status == Met || p.Status == Missed
+		if !hasVerdict && !l.covers(p.Value) && g.judge(p.Estimates[shown].Interval) == Met {
+			isAnyLeftOut = true
 			continue
 		}
 		f.Lines[0].Points = append(f.Lines[0].Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[shown])})
@@ -135,5 +142,17 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 			f.Y.Scale = plots.Logarithmic
 		}
 	}
+	if isAnyLeftOut {
+		f.Caption += " Higher values that seem to meet the goal, but have no verdict, are left out."
+	}
 	return f
+}
+
+// covers tells whether the answer speaks for a value: it is below the best one, or inside the final,
+// narrow bracket, where a value is undecided because it is too close to the goal.
+func (l *Limit) covers(value float64) bool {
+	if l.Status == Met && l.Next != nil {
+		return value < l.Next.Value
+	}
+	return l.Best != nil && value <= l.Best.Value
 }

@@ -164,7 +164,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 
 // restored returns as much of the limit as its table and its figure need.
 func (l *limit) restored() *find.Limit {
-	out, reader := &find.Limit{Variant: l.Variant, Path: l.Path, Unit: l.Unit}, Searched{storedAnswer: storedAnswer{Demands: l.Demands}}
+	out, reader := &find.Limit{Variant: l.Variant, Path: l.Path, Unit: l.Unit, Status: l.Status}, Searched{storedAnswer: storedAnswer{Demands: l.Demands}}
 	for _, x := range l.Demands {
 		out.Goals = append(out.Goals, x.goal())
 	}
@@ -172,6 +172,9 @@ func (l *limit) restored() *find.Limit {
 		one := &find.Probe{Candidate: reader.restore(&p.candidate), Value: p.At}
 		if out.Probes = append(out.Probes, one); l.Best != nil && l.Best.At == p.At {
 			out.Best = one
+		}
+		if l.Next != nil && l.Next.At == p.At {
+			out.Next = one
 		}
 	}
 	return out

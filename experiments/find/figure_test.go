@@ -1,0 +1,52 @@
+package find_test
+
+import (
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/find"
+	"nines/experiments/stats"
+	"nines/plots"
+)
+
+// A point on the good side of the goal reads as "met", so only a value that the answer covers is drawn there.
+func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
+	goal := find.Goal{Expectation: experiments.Expectation{
+		Expression: experiments.Expression{Text: "queued", Measure: &experiments.Measure{Name: "queued", Unit: experiments.Count}},
+		Relation:   "<", Value: 10,
+	}}
+	probe := func(load float64, status find.Status, low, high float64) *find.Probe {
+		estimate := find.Estimate{Interval: stats.Interval{Value: (low + high) / 2, Low: low, High: high}}
+		return &find.Probe{Value: load, Candidate: &find.Candidate{Status: status, Estimates: []find.Estimate{estimate}}}
+	}
+	met, across, missed := probe(1, find.Met, 1, 2), probe(2, find.Undecided, 8, 11), probe(3, find.Missed, 20, 30)
+	tooShort, refused := probe(4, find.Undecided, 1, 2), probe(5, find.Refused, 1, 2)
+	lower, tooClose := probe(0.5, find.Undecided, 1, 2), probe(2, find.Undecided, 9, 9.9)
+	for _, c := range []struct {
+		status     find.Status
+		best, next *find.Probe
+		probes     []*find.Probe
+		drawn      []float64
+	}{
+		{find.Undecided, met, missed, []*find.Probe{met, across, missed}, []float64{1, 2, 3}},
+		{find.Met, met, missed, []*find.Probe{met, tooClose, missed, tooShort}, []float64{1, 2, 3}},
+		{find.Undecided, met, refused, []*find.Probe{lower, met, tooShort, refused}, []float64{0.5, 1}},
+		{find.Undecided, nil, nil, []*find.Probe{tooShort}, nil},
+	} {
+		limit := find.Limit{Path: "load", Goals: []find.Goal{goal}, Status: c.status, Best: c.best, Next: c.next, Probes: c.probes}
+		f := limit.Figure("", plots.Provenance{})
+		var drawn []float64
+		for _, p := range f.Lines[0].Points {
+			drawn = append(drawn, p.X)
+		}
+		if saysSo := strings.Contains(f.Caption, "left out"); !slices.Equal(drawn, c.drawn) || saysSo != (len(drawn) < len(c.probes)) {
+			t.Errorf("drew %v, want %v: %s", drawn, c.drawn, f.Caption)
+		}
+		if err := plots.WriteSVG(io.Discard, f); err != nil {
+			t.Error(err)
+		}
+	}
+}
