@@ -148,6 +148,10 @@ func (a *answer) pointsNote(doubtful, narrow bool) {
 	if gloss, ok := glosses[a.primary().Measure.Name]; ok {
 		legend = gloss + "; " + legend
 	}
+	// Under the name of a check, "100%" would read as its opposite.
+	if a.primary().Unit() == experiments.Judgement {
+		legend = "%: runs that violate the check; " + legend
+	}
 	a.wrapped(legend)
 	var notes []string
 	open := func(v run.Variant) bool {
