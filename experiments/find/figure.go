@@ -123,18 +123,22 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	if l.Unit != "" {
 		f.X.Label += ", " + l.Unit
 	}
+	line := &f.Lines[0]
 	isAnyLeftOut := false
+	var gap []plots.Sample // the values left out since the last point: no line may cross them
 	for _, p := range l.Probes {
 		if p.Estimates == nil {
 			continue
 		}
-		// Runs that end before a queue can build up look good at any load.
-		hasVerdict := p.Status == Met || p.Status == Missed
-		if !hasVerdict && !l.covers(p.Value) && g.judge(p.Estimates[shown].Interval) == Met {
+		// Above the answer, a number on the good side of the goal is no "met": the runs ended before
+		// a queue could build up, or the backlog grew elsewhere.
+		if !l.covers(p.Value) && g.judge(p.Estimates[shown].Interval) == Met {
+			gap = append(gap, plots.Sample{X: p.Value, Y: plots.Estimate{Value: math.NaN()}})
 			isAnyLeftOut = true
 			continue
 		}
-		f.Lines[0].Points = append(f.Lines[0].Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[shown])})
+		line.Points, gap = append(line.Points, gap...), nil
+		line.Points = append(line.Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[shown])})
 		if p.Value > 20*near || p.Value < near/20 {
 			f.X.Scale = plots.Logarithmic
 		}
@@ -143,7 +147,7 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 		}
 	}
 	if isAnyLeftOut {
-		f.Caption += " Higher values that seem to meet the goal, but have no verdict, are left out."
+		f.Caption = "Higher values that only seem to meet the goal are left out. " + f.Caption
 	}
 	return f
 }

@@ -2,6 +2,7 @@ package find_test
 
 import (
 	"io"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -25,22 +26,30 @@ func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
 	met, across, missed := probe(1, find.Met, 1, 2), probe(2, find.Undecided, 8, 11), probe(3, find.Missed, 20, 30)
 	tooShort, refused := probe(4, find.Undecided, 1, 2), probe(5, find.Refused, 1, 2)
 	lower, tooClose := probe(0.5, find.Undecided, 1, 2), probe(2, find.Undecided, 9, 9.9)
+	overloaded := probe(2, find.Missed, 1, 2)
 	for _, c := range []struct {
 		status     find.Status
 		best, next *find.Probe
 		probes     []*find.Probe
 		drawn      []float64
+		gaps       int
 	}{
-		{find.Undecided, met, missed, []*find.Probe{met, across, missed}, []float64{1, 2, 3}},
-		{find.Met, met, missed, []*find.Probe{met, tooClose, missed, tooShort}, []float64{1, 2, 3}},
-		{find.Undecided, met, refused, []*find.Probe{lower, met, tooShort, refused}, []float64{0.5, 1}},
-		{find.Undecided, nil, nil, []*find.Probe{tooShort}, nil},
+		{find.Undecided, met, missed, []*find.Probe{met, across, missed}, []float64{1, 2, 3}, 0},
+		{find.Met, met, missed, []*find.Probe{met, tooClose, missed, tooShort}, []float64{1, 2, 3}, 0},
+		{find.Undecided, met, refused, []*find.Probe{lower, met, tooShort, refused}, []float64{0.5, 1}, 0},
+		{find.Undecided, nil, nil, []*find.Probe{tooShort}, nil, 0},
+		{find.Met, met, overloaded, []*find.Probe{met, overloaded, missed}, []float64{1, 3}, 1},
 	} {
 		limit := find.Limit{Path: "load", Goals: []find.Goal{goal}, Status: c.status, Best: c.best, Next: c.next, Probes: c.probes}
 		f := limit.Figure("", plots.Provenance{})
 		var drawn []float64
 		for _, p := range f.Lines[0].Points {
-			drawn = append(drawn, p.X)
+			if !math.IsNaN(p.Y.Value) {
+				drawn = append(drawn, p.X)
+			}
+		}
+		if gaps := len(f.Lines[0].Points) - len(drawn); gaps != c.gaps {
+			t.Errorf("the line through %v has %d gaps, want %d", drawn, gaps, c.gaps)
 		}
 		if saysSo := strings.Contains(f.Caption, "left out"); !slices.Equal(drawn, c.drawn) || saysSo != (len(drawn) < len(c.probes)) {
 			t.Errorf("drew %v, want %v: %s", drawn, c.drawn, f.Caption)
