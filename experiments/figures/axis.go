@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
@@ -76,7 +75,7 @@ func (p *picture) quantity(measures []experiments.Expression, mayFail bool) char
 		event := common(measures).Args["event"]
 		q.Label, q.TableLabel = p.say("Probability of no {1}", p.style.Rename(cmp.Or(event, "outage"))), "runs without "+event
 	case u == experiments.Chance && q.IsRare:
-		q.TableLabel = "probability of " + strings.TrimPrefix(q.TableLabel, "runs with ")
+		q.TableLabel = "share of " + q.TableLabel
 	case u == experiments.Recovery:
 		q.Edge = p.style.Rename(p.say("no end observed"))
 	case u == experiments.Share && !hasOffered:
