@@ -121,7 +121,7 @@ func TestTheFigureShowsTheGoalThatDecides(t *testing.T) {
 	} {
 		o := find.Options{Registry: systems.Builtin(), Goals: []string{"85%"}, Vary: []string{c.vary, "load.users.keys=uniform(1000)"}, Seed: 1, Work: year.WorkPerSecond}
 		r := searched(t, asked+c.text, o)
-		if axis := r.Figure("", o).Y.Label; axis != c.axis || len(r.Goals) != c.goals {
+		if axis := r.Figure("", o).Y.TableLabel; axis != c.axis || len(r.Goals) != c.goals {
 			t.Errorf("%s: %s of %d goals, want %s of %d", c.vary, axis, len(r.Goals), c.axis, c.goals)
 		}
 	}
