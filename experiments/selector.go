@@ -35,7 +35,8 @@ func (t Target) EachMachine() bool { return t.Each && t.Sites == nil }
 // argument must name sites.
 func (t Target) Through(s Selector) Target {
 	t.Groups = slices.Clone(t.Groups)
-	if t.Groups[t.Side] = s; t.Sites != nil {
+	t.Groups[t.Side] = s
+	if t.Sites != nil {
 		t.Sites = &s
 	}
 	t.Text = t.String()

@@ -134,10 +134,16 @@ func (p *page) shade(style lineStyle, r ribbon) {
 
 // beneath returns how large a marker of this style must be to show around the later ones that lie on it.
 func (l lineStyle) beneath(at point, later []point) (size float64) {
-	const sizeMax = 2.7
-	size, step := 1.0, 0.55
-	if isTriangle := len(l.shape) == 3; isTriangle { // which covers the least of its circle
-		step = 0.85
+	// These are multiples of the usual size, chosen by eye at column width.
+	const (
+		rim         = 0.55 // leaves a visible rim around one later marker
+		triangleRim = 0.85 // a triangle covers the least of its circle
+		sizeMax     = 2.7  // a larger marker would hide its neighbours
+	)
+	size, step := 1.0, rim
+	isTriangle := len(l.shape) == 3
+	if isTriangle {
+		step = triangleRim
 	}
 	for _, p := range later {
 		if distance(p.x-at.x, p.y-at.y) < markerRadius {

@@ -49,7 +49,8 @@ func (a Availability) compose(width float64) *sheet {
 	d.chart = newChart(a.Title, width, a.Provenance, a.X, a.Y, a.trails(), a.Legend)
 	xs, ys := d.coordinates()
 	for i, l := range a.Lines {
-		if d.levels = append(d.levels, missing); l.isLevel() {
+		d.levels = append(d.levels, missing)
+		if l.isLevel() {
 			d.levels[i], d.spots[i], d.chart.trails[i].Stops = d.spots[i][0].y, nil, nil
 			ys, d.annotations[i] = append(ys, d.levels[i].at, d.levels[i].low, d.levels[i].high), Annotation{}
 		}
@@ -120,7 +121,8 @@ func (d *curveDraw) ticksAcross() (unit string, ticks []tick) {
 	hasOwnRange := d.X.Range != Range{} // its ends may be far from the values
 	if len(values) <= ownTicksMax && !hasOwnRange && d.X.Scale != Nines {
 		unit, ticks = d.X.ownTicks(slices.Sorted(maps.Keys(values)))
-		if ticks = d.x.withEdges(ticks); len(ticks) >= max(1, len(values)) && d.allFit(ticks, d.x) {
+		ticks = d.x.withEdges(ticks)
+		if len(ticks) >= max(1, len(values)) && d.allFit(ticks, d.x) {
 			return unit, ticks
 		}
 	}

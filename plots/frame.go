@@ -84,7 +84,8 @@ func (p *page) allFit(ticks []tick, on ruler) bool {
 func (p *page) fittingTicks(on ruler, areWhole bool) (unit string, ticks []tick) {
 	isFraction := func(t tick) bool { return areWhole && t.value != math.Trunc(t.value) }
 	for steps := 7; ; steps-- {
-		if unit, ticks = on.ticks(steps); steps <= 2 || p.allFit(ticks, on) && !slices.ContainsFunc(ticks, isFraction) {
+		unit, ticks = on.ticks(steps)
+		if steps <= 2 || p.allFit(ticks, on) && !slices.ContainsFunc(ticks, isFraction) {
 			return unit, ticks
 		}
 	}

@@ -75,7 +75,8 @@ const (
 
 // add appends an entry, unless its name is empty in the picture.
 func (k *key) add(name string, sample func(*page, point)) {
-	if name = k.name(name); len(rowName(name, math.Inf(1))) > 0 {
+	name = k.name(name)
+	if len(rowName(name, math.Inf(1))) > 0 {
 		k.entries = append(k.entries, keyEntry{name, sample})
 	}
 }
@@ -135,7 +136,11 @@ func (k key) rows(width float64) keyBlock {
 		for i, w := range widths {
 			tabs = append(tabs, tabs[i]+w)
 		}
-		if aligned := k.block(width, tabs[:columns]); tabs[columns]-keyGap <= width && aligned.height <= flowing.height {
+		if tabs[columns]-keyGap > width {
+			continue
+		}
+		aligned := k.block(width, tabs[:columns])
+		if aligned.height <= flowing.height {
 			return aligned
 		}
 	}
@@ -152,7 +157,8 @@ func (k key) block(width float64, tabs []float64) (b keyBlock) {
 			indent = 0
 		}
 		for i, line := range rowName(e.name, width-indent) {
-			if isFull := x+indent+named.room(line) > width; b.cells != nil && (beginsRow || isFull || i > 0) {
+			isFull := x+indent+named.room(line) > width
+			if b.cells != nil && (beginsRow || isFull || i > 0) {
 				x, row = 0, row+1
 			}
 			b.cells, e.sample = append(b.cells, keyCell{keyEntry{line, e.sample}, x, x + indent, row}), nil

@@ -63,7 +63,8 @@ func TestOpenIntervals(t *testing.T) {
 		if tops, arrows := whiskers(); len(tops) != 2 || tops[1] > tops[0]-10 || arrows != 0 {
 			t.Errorf("%s: bars end at %v, with %d arrows", name, tops, arrows)
 		}
-		if c.Y.Range.To = new(1e-4); c.Y.Scale == Linear {
+		c.Y.Range.To = new(1e-4)
+		if c.Y.Scale == Linear {
 			c.Y.Range.To = new(0.3)
 		}
 		if _, arrows := whiskers(); arrows != 1 {

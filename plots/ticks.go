@@ -154,7 +154,8 @@ func notation(numbers []float64, isAligned bool) (labels []string) {
 		case v == 0 && hasExponent:
 		case hasExponent:
 			n, _ := strconv.Atoi(exponent) // printed just now
-			if label = "10" + raise + strconv.Itoa(n); !arePowers {
+			label = "10" + raise + strconv.Itoa(n)
+			if !arePowers {
 				label = mantissa + "×" + label
 			}
 		case isAligned:

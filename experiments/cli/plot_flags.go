@@ -41,7 +41,8 @@ func (f *figureFlags) declare(flags *pflag.FlagSet) {
 // wordFlag takes one of some words.
 func wordFlag(to *string, what string, known []string) flagValue {
 	return flagValue{strings.ToUpper(what), "", func(text string) error {
-		if *to = text; !slices.Contains(known, text) {
+		*to = text
+		if !slices.Contains(known, text) {
 			return unknown(what, text, known)
 		}
 		return nil
@@ -53,7 +54,8 @@ func rangeFlag(to *experiments.AxisView) flagValue {
 	return flagValue{"FROM,TO", "", func(text string) error {
 		ends := strings.Split(strings.Trim(text, "[]"), ",")
 		for i, end := range ends {
-			if ends[i] = strings.TrimSpace(end); ends[i] == "" {
+			ends[i] = strings.TrimSpace(end)
+			if ends[i] == "" {
 				ends[i] = axes.Auto
 			}
 		}

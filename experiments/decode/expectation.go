@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/sim"
 )
 
@@ -96,11 +96,10 @@ func exampleOf(u experiments.Unit) string {
 // parseQuantity reads a quantity of the unit.
 func parseQuantity(u experiments.Unit, text string) (float64, error) {
 	text = strings.TrimSpace(text)
-	if years, ok := strings.CutSuffix(strings.Replace(text, "years", "y", 1), "y"); ok && u == experiments.Between {
-		// A duration ends at 292 years, and the time between losses does not.
-		if n, err := parseQuantity(experiments.Count, years); err == nil && n > 292 && n < 1e200 {
-			return n * float64(365*24*time.Hour), nil
-		}
+	// A duration ends at 292 years, and the time between losses does not.
+	years, isInYears := axes.ReadYears(text)
+	if isInYears && u == experiments.Between && years > 292 && years < 1e200 {
+		return years * axes.Year, nil
 	}
 	if u.Time() {
 		span, err := sim.ParseDuration(text)

@@ -357,7 +357,8 @@ func (g *grid) names() (names []string) {
 func (s *layer) size() int {
 	size := 1
 	for _, dimension := range s.dimensions {
-		if size = size * len(s.axes[dimension[0]].values); size > pointsMax {
+		size *= len(s.axes[dimension[0]].values)
+		if size > pointsMax {
 			return pointsMax + 1
 		}
 	}

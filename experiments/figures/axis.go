@@ -98,11 +98,12 @@ func (p *picture) period(measures []experiments.Expression) (length time.Duratio
 		}
 		length = w.To.Sub(w.From)
 	}
-	isOverAll := func(m experiments.Expression) bool {
-		return m.Event != nil && m.Args["when"] == "" && (m.Unit() == experiments.Count || m.Unit() == experiments.Chance && length >= mission)
-	}
-	if slices.ContainsFunc(measures, func(m experiments.Expression) bool { return !isOverAll(m) }) {
-		return 0
+	for _, m := range measures {
+		countsInWholeRun := m.Event != nil && m.Args["when"] == ""
+		growsWithLength := m.Unit() == experiments.Count || m.Unit() == experiments.Chance && length >= mission
+		if !countsInWholeRun || !growsWithLength {
+			return 0
+		}
 	}
 	return length
 }

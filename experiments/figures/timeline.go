@@ -111,7 +111,8 @@ type track struct {
 // tracks finds out which panel each series belongs to, and what it is called.
 func (p *picture) tracks(f facet, series []experiments.Series) (all []track) {
 	add := func(point int, s experiments.Series, t track) {
-		if t.pool = p.pool(point, s.Name); len(t.pool.buckets) > 0 {
+		t.pool = p.pool(point, s.Name)
+		if len(t.pool.buckets) > 0 {
 			all = append(all, t)
 		}
 	}
@@ -242,7 +243,8 @@ func within(lines []plots.Series, first, last time.Duration) {
 		for to < len(s.Points) && s.Points[to].At <= last {
 			to++
 		}
-		if lines[i].Points = s.Points[from:to]; s.Low != nil {
+		lines[i].Points = s.Points[from:to]
+		if s.Low != nil {
 			lines[i].Low, lines[i].High = s.Low[from:to], s.High[from:to]
 		}
 	}

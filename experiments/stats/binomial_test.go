@@ -70,7 +70,8 @@ func TestTheCutCoversUnevenRuns(t *testing.T) {
 			s := sim.NewKey(1, i, "uneven runs", 0).At(0, 0)
 			failed, offered := make([]float64, runs), make([]float64, runs)
 			for run := range offered {
-				if offered[run] = 20 + 180*s.Float64(); s.Float64() < chance {
+				offered[run] = 20 + 180*s.Float64()
+				if s.Float64() < chance {
 					failed[run] = offered[run] * (severity + (1-severity)*(2*s.Float64()-1))
 				}
 			}

@@ -151,7 +151,8 @@ func randomYear(t *testing.T, r *rand.Rand, l language.Language) (figures.Drawn,
 		p := YearPoint{OneYear: OneYear{Variant: at.Variant}, Coordinates: report.NewCoordinates(at.Coordinates)}
 		bad := (1 - s) * year.Minutes
 		p.Result = &year.Result{Goal: goal, Budget: (1 - goal) * year.Minutes, BadMinutes: year.Estimate{Value: bad, Low: 0.9 * bad, High: 1.1*bad + 0.01}}
-		if p.Omitted.BadMinutes = 20; i > 0 && r.IntN(10) == 0 {
+		p.Omitted.BadMinutes = 20
+		if i > 0 && r.IntN(10) == 0 {
 			p.Result, p.Refused, s = nil, "it never heals", math.NaN()
 		}
 		points = append(points, p)

@@ -170,7 +170,8 @@ func (l *limit) restored() *find.Limit {
 	}
 	for _, p := range l.Candidates {
 		one := &find.Probe{Candidate: reader.restore(&p.candidate), Value: p.At}
-		if out.Probes = append(out.Probes, one); l.Best != nil && l.Best.At == p.At {
+		out.Probes = append(out.Probes, one)
+		if l.Best != nil && l.Best.At == p.At {
 			out.Best = one
 		}
 		if l.Next != nil && l.Next.At == p.At {

@@ -3,6 +3,7 @@ package chart
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -224,28 +225,26 @@ func (s *Study) reading(path string) axes.Reading {
 	return s.readings[path]
 }
 
-const year = float64(365 * 24 * time.Hour)
-
 // timeUnit is a unit with its singular and its plural, and its size in nanoseconds.
 type timeUnit struct {
 	one, many string
 	size      float64
 }
 
-// longest is the longest duration for which a plot has a place.
-const longest = 290 * year
+// longest is the longest duration for which a plot has a place. A time.Duration ends at 292 years.
+const longest = 290 * axes.Year
 
 // tooLong returns an error if a range has an end for which an axis of durations has no place.
 func tooLong(r axes.Range, areDurations bool) error {
 	if areDurations && (r.From >= longest || r.To >= longest && !math.IsInf(r.To, 1)) {
-		return errors.New("its range must end before 290 years")
+		return fmt.Errorf("its range must end before %g years", longest/axes.Year)
 	}
 	return nil
 }
 
 // timeUnits are those that people count in, the largest first.
 var timeUnits = []timeUnit{
-	{"year", "years", year}, {"day", "days", float64(24 * time.Hour)}, {"h", "h", float64(time.Hour)}, {"min", "min", float64(time.Minute)},
+	{"year", "years", axes.Year}, {"day", "days", float64(24 * time.Hour)}, {"h", "h", float64(time.Hour)}, {"min", "min", float64(time.Minute)},
 	{"s", "s", 1e9}, {"ms", "ms", 1e6}, {"µs", "µs", 1e3}, {"ns", "ns", 1},
 }
 

@@ -188,8 +188,10 @@ func (s *Style) UprightAxes() int { return len(s.upright) }
 // ownLabel gives an author's label the unit of the usual one, unless it seems to have a unit.
 func ownLabel(own, usual string) string {
 	_, unit := cutUnit(usual)
-	hasUnit := strings.HasSuffix(own, " "+unit) || unit == "h" && strings.Contains(own, "hours") || strings.HasSuffix(own, unit+")") || strings.HasSuffix(own, "/s)") || strings.Contains(own, "%")
-	if unit == "" || hasUnit {
+	endsWithUnit := strings.HasSuffix(own, " "+unit) || strings.HasSuffix(own, unit+")")
+	spellsHours := unit == "h" && strings.Contains(own, "hours")
+	isRateOrShare := strings.HasSuffix(own, "/s)") || strings.Contains(own, "%")
+	if unit == "" || endsWithUnit || spellsHours || isRateOrShare {
 		return own
 	}
 	return own + ", " + unit

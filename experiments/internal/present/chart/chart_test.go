@@ -16,7 +16,7 @@ func styled(names map[string]string, view experiments.View) *Style {
 		{Path: "systems.web.check.interval", Label: "interval", Values: []string{"5s", "90s"}},
 		{Path: "systems.web.check.fall", Label: "failed probes", Values: []string{"1", "5"}},
 		{Path: "systems.web.machines", Label: "machines", Values: []string{"3", "5"}},
-		{Path: "faults.wear.life", Label: "MTTF", Values: []string{"exponential(30d)", "exponential(1y)"}, Means: []float64{30 * 864e11, year}, OfTimes: true},
+		{Path: "faults.wear.life", Label: "MTTF", Values: []string{"exponential(30d)", "exponential(1y)"}, Means: []float64{30 * 864e11, axes.Year}, OfTimes: true},
 		{Path: "links.default", Label: "mean link latency", Values: []string{"1ms", "uniform(1ms, 3ms)"}, Means: []float64{1e6, 2e6}, OfTimes: true},
 	}).Style(experiments.Labels{Names: names}, view)
 }

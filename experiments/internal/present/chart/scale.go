@@ -227,7 +227,8 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 		}
 		return a.factor * v
 	}
-	if a.Range = rangeOf(r, convert); q.Goal != 0 {
+	a.Range = rangeOf(r, convert)
+	if q.Goal != 0 {
 		a.Goal = convert(q.Goal)
 	}
 	return a, cmp.Or(err, someShown(r, a.Scale, named), tooLong(r, a.Durations))

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
@@ -107,7 +106,10 @@ func ReadView(v experiments.AxisView, d Dimension) (r Range, err error) {
 // isTooNarrow tells whether the ends differ only in digits that an axis does not show. Only an axis of
 // nines tells shares near 100% apart.
 func (r Range) isTooNarrow(d Dimension, scale string) bool {
-	const finest, finestShare = 1e-6, 1e-13
+	const (
+		finest      = 1e-6  // relative to the lower end: closer ticks would need labels of more than seven digits
+		finestShare = 1e-13 // closer shares near 100% differ by little more than the rounding of a float64
+	)
 	if d == Share {
 		r.To = min(r.To, 1)
 	}
@@ -135,9 +137,9 @@ func (d Dimension) end(text string, open float64) (float64, error) {
 	if number, err := strconv.ParseFloat(text, 64); err == nil && number == 0 {
 		return 0, nil // in any unit
 	}
-	// A computed time to a loss may be far longer than any that is simulated.
-	if years, err := strconv.ParseFloat(strings.TrimSuffix(text, "y"), 64); d == Time && strings.HasSuffix(text, "y") && err == nil && years > 0 && years < numberMax {
-		return years * float64(365*24*time.Hour), nil
+	years, isInYears := ReadYears(text)
+	if d == Time && isInYears && years > 0 && years < numberMax {
+		return years * Year, nil
 	}
 	readAs := d
 	if d == Machines {
