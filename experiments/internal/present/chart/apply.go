@@ -182,6 +182,22 @@ func (s *Style) nextY(usual string) string {
 	return ""
 }
 
+// comingY returns the label that nextY will give to the axis of a quantity, whose unit is not chosen yet.
+// Each axis is labelled before the next is scaled.
+func (s *Style) comingY(q Quantity) string {
+	i := slices.IndexFunc(s.upright, func(usual string) bool {
+		rest, _ := cutUnit(usual)
+		return rest == q.TableLabel
+	})
+	if i < 0 {
+		i = len(s.upright)
+	}
+	if i < len(s.Labels.Y) {
+		return s.Labels.Y[i]
+	}
+	return ""
+}
+
 // UprightAxes returns how many different axes of y have been labelled.
 func (s *Style) UprightAxes() int { return len(s.upright) }
 

@@ -143,3 +143,24 @@ func TestNamesAreWhole(t *testing.T) {
 		t.Errorf("a value of one axis is renamed to %q", got)
 	}
 }
+
+// A rare time is drawn in the unit of its own label, whatever the labels of other axes say.
+func TestRareTimesTakeTheUnitOfTheirLabel(t *testing.T) {
+	s := styled(nil, experiments.View{})
+	s.Labels.Y = []string{"Rebuild (s)", "MTTDL (h)", "MTBF"}
+	for _, c := range []struct {
+		measure, label string
+		aYear          float64
+	}{
+		{"rebuild", "Rebuild (s)", 365 * 24 * 3600},
+		{"mtbf(loss)", "MTTDL (h)", 365 * 24},
+		{"mtbf(outage)", "MTBF, years", 1},
+		{"mtbf(loss)", "MTTDL (h)", 365 * 24}, // on a further sheet
+	} {
+		y := s.Y(Quantity{Label: c.measure, TableLabel: c.measure, Dimension: axes.Time, IsRare: true}, estimates(axes.Year))
+		label, aYear := s.YAxis(y.Axis).Label, y.Drawn(plots.Estimate{Value: axes.Year}).Value
+		if label != c.label || math.Abs(aYear/c.aYear-1) > 1e-12 {
+			t.Errorf("a year of %s is %v on the axis %q, want %v on %q", c.measure, aYear, label, c.aYear, c.label)
+		}
+	}
+}

@@ -178,20 +178,25 @@ func (a Scaled) Drawn(e plots.Estimate) plots.Estimate {
 }
 
 // Y returns the upright axis for some estimates. Shares are parts of one, and times nanoseconds.
-func (s *Style) Y(q Quantity, all []plots.Estimate) Scaled { return s.viewed("y", s.View.Y, q, all) }
+func (s *Style) Y(q Quantity, all []plots.Estimate) Scaled {
+	return s.viewed("y", s.View.Y, s.comingY(q), q, all)
+}
 
 // X is Y for a lower axis that has a measure too.
-func (s *Style) X(q Quantity, all []plots.Estimate) Scaled { return s.viewed("x", s.View.X, q, all) }
+func (s *Style) X(q Quantity, all []plots.Estimate) Scaled {
+	return s.viewed("x", s.View.X, s.Labels.X, q, all)
+}
 
-func (s *Style) viewed(axis string, view experiments.AxisView, q Quantity, all []plots.Estimate) Scaled {
-	a, err := s.scaled(q, all, view)
+func (s *Style) viewed(axis string, view experiments.AxisView, own string, q Quantity, all []plots.Estimate) Scaled {
+	a, err := s.scaled(q, all, view, own)
 	if s.refuse(axis, err) {
-		a, _ = s.scaled(q, all, experiments.AxisView{})
+		a, _ = s.scaled(q, all, experiments.AxisView{}, own)
 	}
 	return a
 }
 
-func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisView) (Scaled, error) {
+// scaled returns the axis under a view. own is the author's label for it, or empty.
+func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisView, own string) (Scaled, error) {
 	view.Scale = cmp.Or(view.Scale, q.Usual)
 	r, err := axes.ReadView(view, q.Dimension)
 	named, failing := q.values(all)
@@ -207,7 +212,7 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 	case q.Failing:
 		a.factor = 1
 	case q.IsRare && q.Dimension == axes.Time:
-		u := s.unitOfRareTimes()
+		u := unitOfRareTimes(own)
 		a.factor, unit = 1/u.size, u.many
 	case q.IsRare && a.Scale != plots.Nines:
 		a.factor = 1
@@ -235,13 +240,11 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 }
 
 // unitOfRareTimes returns years, or the unit that the author's label ends with.
-func (s *Style) unitOfRareTimes() timeUnit {
-	for _, label := range s.Labels.Y {
-		label = strings.Replace(label, "hours", "h", 1)
-		for _, u := range timeUnits {
-			if strings.HasSuffix(label, "("+u.many+")") || strings.HasSuffix(label, ", "+u.many) {
-				return u
-			}
+func unitOfRareTimes(label string) timeUnit {
+	label = strings.Replace(label, "hours", "h", 1)
+	for _, u := range timeUnits {
+		if strings.HasSuffix(label, "("+u.many+")") || strings.HasSuffix(label, ", "+u.many) {
+			return u
 		}
 	}
 	return timeUnits[0]
