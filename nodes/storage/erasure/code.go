@@ -93,6 +93,11 @@ func ReedSolomon(data, checks int) *Code {
 	if data+checks > piecesMax {
 		panic(fmt.Sprintf("erasure: Reed–Solomon of %d+%d pieces; %d at most", data, checks, piecesMax))
 	}
+	return New(data, cauchyRows(data, checks)...)
+}
+
+// cauchyRows returns a matrix every square part of which can be inverted.
+func cauchyRows(data, checks int) [][]byte {
 	rows := make([][]byte, checks)
 	for i := range rows {
 		rows[i] = make([]byte, data)
@@ -100,7 +105,7 @@ func ReedSolomon(data, checks int) *Code {
 			rows[i][j] = gf.invert(byte(data+i) ^ byte(j))
 		}
 	}
-	return New(data, rows...)
+	return rows
 }
 
 // Data returns the number of data pieces; they come first.

@@ -1,6 +1,7 @@
 // Package erasure turns k pieces of data into n pieces of which some may be
-// lost: copies, the parity of RAID-5, the P and Q of RAID-6, Reed–Solomon, and
-// any other linear code that is written down as a matrix.
+// lost: copies, the parity of RAID-5, the P and Q of RAID-6, Reed–Solomon,
+// local reconstruction codes, and any other linear code that is written down as
+// a matrix.
 //
 // # The idea
 //
@@ -35,13 +36,17 @@
 //   - systematic code: one whose first k pieces are the data as they are.
 //   - erasure: a piece known to be lost, as opposed to one silently wrong.
 //   - MDS (maximum distance separable): any k of the n pieces suffice.
+//   - local, global parity: a check piece over one group of the data, and one
+//     over all of it. A single loss is repaired from its group alone.
+//   - maximally recoverable: survives every set of losses that any code with the
+//     same groups and parities survives.
 //
 // # Sources
 //
 // P and Q are those of Linux md: H. P. Anvin, The mathematics of RAID-6 (2004),
 // with the polynomial 0x11d and the generator 2. Reed–Solomon takes the Cauchy
 // matrix of J. Blömer et al., An XOR-based erasure-resilient coding scheme
-// (ICSI TR-95-048, 1995), every square part of which can be inverted. Codes
-// beyond these, such as C. Huang et al., Erasure coding in Windows Azure
-// storage (ATC 2012), are given to New by their rows.
+// (ICSI TR-95-048, 1995), every square part of which can be inverted. Local
+// reconstruction codes follow C. Huang et al., Erasure coding in Windows Azure
+// storage (ATC 2012). Other codes are given to New by their rows.
 package erasure

@@ -134,21 +134,10 @@ func TestEveryDecodablePatternIsDecodedAndEveryOtherRefused(t *testing.T) {
 	}
 }
 
-// lrc is LRC(6,2,2) as Azure has it: two groups of three with a check each,
-// and two global checks.
-func lrc() *Code {
-	first, second := []byte{1, 1, 1, 0, 0, 0}, []byte{0, 0, 0, 1, 1, 1}
-	alpha, squares := []byte{2, 4, 6, 16, 32, 96}, make([]byte, 6)
-	for i, a := range alpha {
-		squares[i] = slowMultiply(a, a)
-	}
-	return New(6, first, second, alpha, squares)
-}
-
 // A code that is not MDS has patterns that must not be refused, and a lost
 // piece that needs few others.
 func TestALocalCodeDecodesAllThatItCan(t *testing.T) {
-	code := lrc()
+	code := localCode(t, 6, 2, 2)
 	whole := stripe(code, 3, 17)
 	decodable := map[int]int{}
 	for pattern := range uint64(1) << code.Pieces() {
@@ -174,7 +163,7 @@ func TestALocalCodeDecodesAllThatItCan(t *testing.T) {
 
 // What can be had is had, though the rest is gone.
 func TestAPieceIsRepairedThoughOthersAreGone(t *testing.T) {
-	code := lrc()
+	code := localCode(t, 6, 2, 2)
 	present := SetOf(0, 2, 6) // of the other group nothing is left
 	if _, ok := code.Repair(SetOf(1), present); !ok {
 		t.Fatal("piece 1 follows from its group, and was refused")
@@ -208,7 +197,7 @@ func TestTheKernelAgreesWithTheOracle(t *testing.T) {
 // Changing one data piece and updating the checks is encoding anew.
 func TestAnUpdateIsAnEncoding(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		code := []*Code{Copies(3), Parity(5), PQ(5), ReedSolomon(5, 3), lrc()}[rapid.IntRange(0, 4).Draw(t, "code")]
+		code := []*Code{Copies(3), Parity(5), PQ(5), ReedSolomon(5, 3), localCode(t, 6, 2, 2)}[rapid.IntRange(0, 4).Draw(t, "code")]
 		pieces := stripe(code, rapid.Uint64().Draw(t, "seed"), 70)
 		changed := rapid.IntRange(0, code.Data()-1).Draw(t, "piece")
 		delta := rapid.SliceOfN(rapid.Byte(), 70, 70).Draw(t, "delta")

@@ -68,3 +68,19 @@ func ExampleNew() {
 	// reads piece 2
 	// reads piece 5
 }
+
+// One lost piece costs three reads, where Reed–Solomon of six data pieces takes six.
+func ExampleLocalReconstruction() {
+	code, err := erasure.LocalReconstruction(6, 2, 2)
+	if err != nil {
+		panic(err)
+	}
+	repair, _ := code.Repair(erasure.SetOf(4), erasure.SetOf(0, 1, 2, 3, 5, 6, 7, 8, 9))
+	for piece := range repair.Reads.All {
+		fmt.Println("read piece", piece)
+	}
+	// Output:
+	// read piece 3
+	// read piece 5
+	// read piece 7
+}

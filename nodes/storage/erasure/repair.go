@@ -36,12 +36,26 @@ func (c *Code) Repair(lost, present Set) (*Repair, bool) {
 
 // Decodable tells whether all data can be computed from the pieces present.
 func (c *Code) Decodable(present Set) bool {
-	var data Set
-	for i := range c.data {
-		data.Add(i)
+	var unknowns []int
+	for d := range c.data {
+		if !present.Has(d) {
+			unknowns = append(unknowns, d)
+		}
 	}
-	_, ok := c.Repair(data.Without(present), present)
-	return ok
+	// Each check piece is an equation for the missing data pieces. It takes as
+	// many independent equations as there are unknowns.
+	equations := basis{width: len(unknowns)}
+	row := make([]byte, len(unknowns))
+	for p := c.data; p < len(c.rows) && len(equations.pieces) < len(unknowns); p++ {
+		if !present.Has(p) {
+			continue
+		}
+		for i, d := range unknowns {
+			row[i] = c.rows[p][d]
+		}
+		equations.consider(p, row)
+	}
+	return len(equations.pieces) == len(unknowns)
 }
 
 func (c *Code) plan(lost, present Set) *Repair {
