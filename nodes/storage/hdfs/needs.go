@@ -113,18 +113,18 @@ func (t *term) review(id blockID) {
 			c = t.classify(b)
 		}
 		t.clearArrived(id, c)
-		level = t.urgency(c)
+		level = t.placer.urgency(c)
 		t.prune(c, level >= misplaced && level != missing)
 	}
 	t.enqueue(id, level)
 }
 
-func (t *term) urgency(c replicaStates) urgency {
+func (p *placer) urgency(c replicaStates) urgency {
 	s, staying := c.scheme, c.staying()
 	switch spare := staying - s.data; {
 	case c.readable() < s.data:
 		return missing
-	case staying >= s.width() && t.placer.racksOf(nodesOf(c.live)) >= t.placer.racksWanted(s):
+	case staying >= s.width() && p.racksOf(nodesOf(c.live)) >= p.racksWanted(s):
 		return healthy
 	case staying >= s.width():
 		return misplaced
@@ -179,30 +179,39 @@ func (t *term) prune(c replicaStates, enough bool) {
 	if !enough {
 		c.bad = nil
 	}
-	needed := min(c.staying(), c.scheme.width())
+	needed := c.kept()
 	if len(c.live) == needed && c.bad == nil || slices.ContainsFunc(c.live, func(h holding) bool { return !t.peers[h.node].fresh }) {
 		return
 	}
 	for _, h := range c.bad {
 		t.invalidate(h)
 	}
+	heard := func(node int) bool { return t.env.Monotonic().Sub(t.peers[node].heard) <= 4*t.options.Heartbeat }
 	for live := c.live; len(live) > needed; {
 		holders := nodesOf(live)
-		twins := slices.DeleteFunc(slices.Clone(live), func(h holding) bool {
-			return !slices.ContainsFunc(live, func(other holding) bool { return other.piece == h.piece && other.node != h.node })
-		})
-		// Racks are kept. Then a silent DataNode goes first, and then the fullest.
-		alone := func(h holding) bool { return t.placer.inRack(holders, h.node) == 1 }
-		heard := func(h holding) bool { return t.env.Monotonic().Sub(t.peers[h.node].heard) <= 4*t.options.Heartbeat }
-		h := slices.MinFunc(twins, func(a, b holding) int {
-			return cmp.Or(compareBools(alone(a), alone(b)), compareBools(heard(a), heard(b)), cmp.Compare(t.placer.nodes[a.node].free, t.placer.nodes[b.node].free))
-		})
+		h := t.placer.surplus(live, heard)
 		t.invalidate(h)
 		t.env.Tell(Removed, 1)
 		if live = slices.DeleteFunc(live, func(other holding) bool { return other.node == h.node }); t.placer.racksOf(nodesOf(live)) < t.placer.racksOf(holders) {
 			t.touched = append(t.touched, h.block)
 		}
 	}
+}
+
+// kept returns how many of the live replicas are no surplus.
+func (c replicaStates) kept() int { return min(c.staying(), c.scheme.width()) }
+
+// surplus chooses which replica goes, among those whose piece is there twice. Racks are kept. Then
+// a silent DataNode goes first, and then the fullest.
+func (p *placer) surplus(live []holding, heard func(node int) bool) holding {
+	holders := nodesOf(live)
+	twins := slices.DeleteFunc(slices.Clone(live), func(h holding) bool {
+		return !slices.ContainsFunc(live, func(other holding) bool { return other.piece == h.piece && other.node != h.node })
+	})
+	alone := func(h holding) bool { return p.inRack(holders, h.node) == 1 }
+	return slices.MinFunc(twins, func(a, b holding) int {
+		return cmp.Or(compareBools(alone(a), alone(b)), compareBools(heard(a.node), heard(b.node)), cmp.Compare(p.nodes[a.node].free, p.nodes[b.node].free))
+	})
 }
 
 // tell lets the experiment know how many blocks need repair.

@@ -12,6 +12,7 @@ type placer struct {
 	racks []span
 	nodes []candidate
 	open  int // racks that have an open DataNode
+	tries int // draws of a DataNode, after which it is worth looking at all
 }
 
 // candidate is what a placer knows of a DataNode.
@@ -32,7 +33,7 @@ type placementRequest struct {
 }
 
 func (c *Cluster) newPlacer() placer {
-	p := placer{rule: c.options.Placement, racks: c.racks, nodes: make([]candidate, len(c.stores))}
+	p := placer{rule: c.options.Placement, racks: c.racks, nodes: make([]candidate, len(c.stores)), tries: 8}
 	for i := range p.nodes {
 		p.nodes[i].rack = int32(c.stores[i].rack)
 	}
@@ -119,8 +120,7 @@ func (p *placer) prefer(w *placementRequest, chosen []int) (within span, perRack
 
 // pick draws one DataNode that fits; -1 if there is none.
 func (p *placer) pick(w *placementRequest, chosen []int, within span, perRack int) int {
-	const tries = 8 // then it is worth looking at all
-	for range tries {
+	for range p.tries {
 		if node := within.first + int(w.draws.Below(uint64(within.end-within.first))); !p.nodes[node].avoided && p.fits(w, chosen, node, perRack) {
 			return node
 		}

@@ -80,7 +80,7 @@ func (t *term) rewind() {
 func (t *term) schedule(id blockID, level urgency) bool {
 	b, _ := t.names.describe(id)
 	c := t.classify(b)
-	lacking := t.lacks(id, c)
+	lacking := c.lacks(t.pending[id])
 	if level == misplaced && t.pending[id] == nil {
 		return t.move(b, c)
 	}
@@ -101,16 +101,16 @@ func (t *term) schedule(id blockID, level urgency) bool {
 }
 
 // lacks returns a piece for each replica that a block neither has nor waits for.
-func (t *term) lacks(id blockID, c replicaStates) (pieces []uint8) {
+func (c replicaStates) lacks(pending []pendingReplica) (pieces []uint8) {
 	var have erasure.Set
 	for _, h := range c.live {
 		have.Add(int(h.piece))
 	}
-	for _, p := range t.pending[id] {
+	for _, p := range pending {
 		have.Add(int(p.piece))
 	}
 	if c.scheme.pieces == 1 {
-		return make([]uint8, max(0, c.scheme.copies-len(c.live)-len(t.pending[id])))
+		return make([]uint8, max(0, c.scheme.copies-len(c.live)-len(pending)))
 	}
 	for piece := range c.scheme.pieces {
 		if !have.Has(piece) {
@@ -138,13 +138,7 @@ func (t *term) source(holders []holding, level urgency, draws *sim.Stream) (hold
 
 // targets chooses DataNodes for some pieces. A bad replica is overwritten only if there is no other place.
 func (t *term) targets(b block, c replicaStates, source int, pieces []uint8, draws *sim.Stream) (targets []location) {
-	chosen := nodesOf(c.live)
-	if i := slices.Index(chosen, source); i > 0 {
-		chosen[0], chosen[i] = chosen[i], chosen[0]
-	}
-	for _, p := range t.pending[b.id] {
-		chosen = append(chosen, p.node)
-	}
+	chosen := holdersAndTargets(c.live, source, t.pending[b.id])
 	have := len(chosen)
 	w := placementRequest{scheme: c.scheme, size: t.replicaSize(b), excluded: nodesOf(c.invalidated, c.bad), draws: *draws}
 	chosen = t.placer.choose(&w, chosen, len(pieces))
@@ -156,6 +150,18 @@ func (t *term) targets(b block, c replicaStates, source int, pieces []uint8, dra
 		targets = append(targets, location{node, pieces[i]})
 	}
 	return targets
+}
+
+// holdersAndTargets lists the DataNodes that have a replica or will get one, the source first.
+func holdersAndTargets(live []holding, source int, pending []pendingReplica) []int {
+	chosen := nodesOf(live)
+	if i := slices.Index(chosen, source); i > 0 {
+		chosen[0], chosen[i] = chosen[i], chosen[0]
+	}
+	for _, p := range pending {
+		chosen = append(chosen, p.node)
+	}
+	return chosen
 }
 
 // rebuild lets the first target compute the lost pieces of a block, and returns how many.
@@ -171,13 +177,18 @@ func (t *term) rebuild(b block, c replicaStates, lacking []uint8, draws *sim.Str
 // move copies a replica from a crowded rack to one that has none. The surplus is deleted then.
 func (t *term) move(b block, c replicaStates) bool {
 	holders, draws := nodesOf(c.live), t.env.Draw("repair")
-	crowded := slices.DeleteFunc(slices.Clone(c.live), func(h holding) bool { return t.placer.inRack(holders, h.node) == 1 })
-	source, found := t.source(crowded, misplaced, &draws)
+	source, found := t.source(t.placer.crowded(c.live), misplaced, &draws)
 	if !found {
 		return false
 	}
 	targets := t.targets(b, c, source.node, []uint8{source.piece}, &draws)
 	return len(targets) > 0 && t.placer.inRack(holders, targets[0].node) == 0 && t.order(source.node, order{block: b, targets: targets}) > 0
+}
+
+// crowded returns the replicas that share their rack with another.
+func (p *placer) crowded(live []holding) []holding {
+	holders := nodesOf(live)
+	return slices.DeleteFunc(slices.Clone(live), func(h holding) bool { return p.inRack(holders, h.node) == 1 })
 }
 
 // order keeps an order for the next heartbeat of a DataNode, and returns how many replicas it makes.
