@@ -189,7 +189,7 @@ func (t *term) prune(c replicaStates, enough bool) {
 	heard := func(node int) bool { return t.env.Monotonic().Sub(t.peers[node].heard) <= 4*t.options.Heartbeat }
 	for live := c.live; len(live) > needed; {
 		holders := nodesOf(live)
-		h := t.placer.surplus(live, heard)
+		h := t.placer.surplus(c.scheme, live, heard)
 		t.invalidate(h)
 		t.env.Tell(Removed, 1)
 		if live = slices.DeleteFunc(live, func(other holding) bool { return other.node == h.node }); t.placer.racksOf(nodesOf(live)) < t.placer.racksOf(holders) {
@@ -201,14 +201,16 @@ func (t *term) prune(c replicaStates, enough bool) {
 // kept returns how many of the live replicas are no surplus.
 func (c replicaStates) kept() int { return min(c.staying(), c.scheme.width()) }
 
-// surplus chooses which replica goes, among those whose piece is there twice. Racks are kept. Then
-// a silent DataNode goes first, and then the fullest.
-func (p *placer) surplus(live []holding, heard func(node int) bool) holding {
+// surplus chooses which replica goes, among those whose piece is there twice. The last one of a
+// rack stays, unless the block has more racks than its rule asks for. Then a silent DataNode goes
+// first, and then the fullest. As in Hadoop, the balance over the racks plays no part.
+func (p *placer) surplus(s *scheme, live []holding, heard func(node int) bool) holding {
 	holders := nodesOf(live)
 	twins := slices.DeleteFunc(slices.Clone(live), func(h holding) bool {
 		return !slices.ContainsFunc(live, func(other holding) bool { return other.piece == h.piece && other.node != h.node })
 	})
-	alone := func(h holding) bool { return p.inRack(holders, h.node) == 1 }
+	hasSpareRack := p.onTwoRacks(s) && p.racksOf(holders) > 2
+	alone := func(h holding) bool { return !hasSpareRack && p.inRack(holders, h.node) == 1 }
 	return slices.MinFunc(twins, func(a, b holding) int {
 		return cmp.Or(compareBools(alone(a), alone(b)), compareBools(heard(a.node), heard(b.node)), cmp.Compare(p.nodes[a.node].free, p.nodes[b.node].free))
 	})

@@ -50,12 +50,15 @@ func (p *placer) count() {
 	}
 }
 
+// onTwoRacks tells whether blocks follow Hadoop's default policy, which is content with two racks.
+func (p *placer) onTwoRacks(s *scheme) bool { return p.rule == TwoRacks && s.pieces == 1 }
+
 // racksWanted returns on how many racks a block must lie.
 func (p *placer) racksWanted(s *scheme) int {
 	switch {
 	case p.rule == Random:
 		return 1
-	case p.rule == TwoRacks && s.pieces == 1:
+	case p.onTwoRacks(s):
 		return min(2, s.copies, p.open)
 	}
 	return min(s.width(), p.open)
@@ -103,11 +106,8 @@ func (p *placer) prefer(w *placementRequest, chosen []int) (within span, perRack
 	switch {
 	case p.rule == Random || p.open <= 1 || have == 0:
 		return all, have + 1
-	case p.rule == Spread || w.scheme.pieces > 1:
-		if p.racksOf(chosen) < p.open {
-			return all, 1
-		}
-		return all, have/p.open + 1
+	case !p.onTwoRacks(w.scheme):
+		return all, p.evenShare(w, chosen)
 	case p.inRack(chosen, chosen[0]) == have:
 		return all, 1
 	case have == 2 && w.fresh:
@@ -116,6 +116,21 @@ func (p *placer) prefer(w *placementRequest, chosen []int) (within span, perRack
 		return p.racks[p.nodes[chosen[0]].rack], 2
 	}
 	return all, (w.scheme.copies-1)/p.open + 2
+}
+
+// evenShare returns how many replicas a rack may have with the next one, if they are spread evenly.
+// Where they do not divide by the racks, no rack gets one of the remainder while another lacks its
+// share. A new block needs no such check, because it is dealt to the racks round by round.
+func (p *placer) evenShare(w *placementRequest, chosen []int) int {
+	if p.racksOf(chosen) < p.open {
+		return 1
+	}
+	share, hasRemainder := len(chosen)/p.open, (len(chosen)+1)%p.open != 0
+	lacksShare := func(node int) bool { return p.inRack(chosen, node) < share }
+	if !w.fresh && hasRemainder && slices.ContainsFunc(chosen, lacksShare) {
+		return share
+	}
+	return share + 1
 }
 
 // pick draws one DataNode that fits; -1 if there is none.

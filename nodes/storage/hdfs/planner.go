@@ -112,7 +112,7 @@ func (p *Planner) Order(live, pending []Replica, draws *sim.Stream) (targets []R
 	pieces, sources := c.lacks(ordered), c.live
 	moves := len(pending) == 0 && p.placer.urgency(c) == misplaced
 	if moves {
-		sources = p.placer.crowded(c.live)
+		sources = p.placer.crowded(c)
 	}
 	source := sources[draws.Below(uint64(len(sources)))]
 	if moves {
@@ -142,6 +142,6 @@ func (p *Planner) Surplus(live []Replica, heard func(dataNode int) bool, used fu
 	for _, r := range live {
 		p.placer.nodes[r.DataNode].free = unlimited - used(r.DataNode)
 	}
-	h := p.placer.surplus(c.live, heard)
+	h := p.placer.surplus(p.scheme, c.live, heard)
 	return slices.Index(live, Replica{h.node, h.piece})
 }

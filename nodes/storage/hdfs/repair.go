@@ -177,7 +177,7 @@ func (t *term) rebuild(b block, c replicaStates, lacking []uint8, draws *sim.Str
 // move copies a replica from a crowded rack to one that has none. The surplus is deleted then.
 func (t *term) move(b block, c replicaStates) bool {
 	holders, draws := nodesOf(c.live), t.env.Draw("repair")
-	source, found := t.source(t.placer.crowded(c.live), misplaced, &draws)
+	source, found := t.source(t.placer.crowded(c), misplaced, &draws)
 	if !found {
 		return false
 	}
@@ -185,10 +185,16 @@ func (t *term) move(b block, c replicaStates) bool {
 	return len(targets) > 0 && t.placer.inRack(holders, targets[0].node) == 0 && t.order(source.node, order{block: b, targets: targets}) > 0
 }
 
-// crowded returns the replicas that share their rack with another.
-func (p *placer) crowded(live []holding) []holding {
-	holders := nodesOf(live)
-	return slices.DeleteFunc(slices.Clone(live), func(h holding) bool { return p.inRack(holders, h.node) == 1 })
+// crowded returns the replicas that share their rack with another. The source of a piece decides
+// which rack loses one, so pieces come only from the racks that have the most.
+func (p *placer) crowded(c replicaStates) []holding {
+	holders, crowd := nodesOf(c.live), 2
+	if c.scheme.pieces > 1 {
+		for _, node := range holders {
+			crowd = max(crowd, p.inRack(holders, node))
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(c.live), func(h holding) bool { return p.inRack(holders, h.node) < crowd })
 }
 
 // order keeps an order for the next heartbeat of a DataNode, and returns how many replicas it makes.

@@ -1,0 +1,80 @@
+package hdfs
+
+import (
+	"slices"
+	"testing"
+
+	"nines/sim"
+)
+
+const rackSize = 10
+
+func plannerOf(racks int, rule Placement, e Erasure) *Planner {
+	o := Default()
+	o.Files, o.FileSize, o.Placement, o.Erasure = 1, 1<<30, rule, e
+	return NewPlanner(o, slices.Repeat([]int{rackSize}, racks))
+}
+
+var sixAndThree = Erasure{Data: 6, Parity: 3, Write: 6, PerMillion: million}
+
+// stripeOn returns a stripe that has so many pieces on each rack.
+func stripeOn(counts ...int) (replicas []Replica) {
+	for rack, count := range counts {
+		for i := range count {
+			replicas = append(replicas, Replica{rack*rackSize + i, uint8(len(replicas))})
+		}
+	}
+	return replicas
+}
+
+func TestRepairFillsTheRackThatLacksItsShare(t *testing.T) {
+	for _, c := range []struct{ counts, want []int }{
+		{[]int{3, 2, 2, 1}, []int{3}},
+		{[]int{2, 2, 2, 2}, []int{0, 1, 2, 3}},
+		{[]int{5, 2, 1}, []int{1, 2}}, // nine divide by three, so any rack below three will do
+	} {
+		p, draws := plannerOf(len(c.counts), TwoRacks, sixAndThree), sim.Key(1).At(0, 0)
+		var racks []int
+		for range 100 {
+			targets, _ := p.Order(stripeOn(c.counts...), nil, &draws)
+			racks = append(racks, targets[0].DataNode/rackSize)
+		}
+		slices.Sort(racks)
+		if got := slices.Compact(racks); !slices.Equal(got, c.want) {
+			t.Errorf("%v: the piece went to the racks %v, want %v", c.counts, got, c.want)
+		}
+	}
+}
+
+func TestAnEmptyRackGetsAPieceOfTheFullest(t *testing.T) {
+	p, draws, live := plannerOf(3, TwoRacks, sixAndThree), sim.Key(1).At(0, 0), stripeOn(4, 5, 0)
+	for range 100 {
+		targets, _ := p.Order(live, nil, &draws)
+		from, to := live[targets[0].Piece].DataNode/rackSize, targets[0].DataNode/rackSize
+		if from != 1 || to != 2 {
+			t.Fatalf("a piece moved from rack %d to %d, want from 1 to 2", from, to)
+		}
+	}
+}
+
+func TestSurplusKeepsOnlyTheRacksOfItsRule(t *testing.T) {
+	heard := func(int) bool { return true }
+	used := func(node int) int64 { return int64(node) } // the last is the fullest
+	for _, c := range []struct {
+		rule    Placement
+		holders []int
+		want    int
+	}{
+		{TwoRacks, []int{0, 1, 10, 20}, 20},
+		{TwoRacks, []int{0, 1, 2, 20}, 2},
+		{Spread, []int{0, 1, 10, 20}, 1},
+	} {
+		var live []Replica
+		for _, node := range c.holders {
+			live = append(live, Replica{DataNode: node})
+		}
+		if got := c.holders[plannerOf(3, c.rule, Erasure{}).Surplus(live, heard, used)]; got != c.want {
+			t.Errorf("rule %d deletes the copy on %d of %v, want that on %d", c.rule, got, c.holders, c.want)
+		}
+	}
+}
