@@ -38,8 +38,8 @@ var topLevel = []string{
 }
 
 // deterministic are the directories that the determinism contract binds, and
-// one that keeps it because its results are promised to the bit.
-var deterministic = []string{"sim", "network", "nodes", "workloads", "experiments/stats"}
+// two that keep it because their results are promised to the bit.
+var deterministic = []string{"sim", "network", "nodes", "workloads", "experiments/stats", "experiments/systems/internal/stripes"}
 
 // mayImport says what the non-test code of a package may import besides the
 // standard library; the longest matching package counts. "x/..." is x and all
@@ -75,7 +75,7 @@ var mayImport = map[string][]string{
 	"experiments/faults":                  without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
 	"experiments/measures":                without(experimentsImport, "experiments/...", "experiments", "experiments/internal/verdicts/judge"),
 	"experiments/internal/verdicts/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/internal/scenarios/trigger", "experiments/stats", "experiments/internal/verdicts/caveat"),
-	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/scenarios/mistake"),
+	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/stats", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/scenarios/mistake"),
 	"experiments/...":                     experimentsImport,
 	"experiments/cli":                     append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
 	// Manifests have several documents and tags, which a scenario may not have.

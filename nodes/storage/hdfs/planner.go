@@ -20,7 +20,7 @@ type Planner struct {
 // BlockShape describes the block of a Planner, which is the first of the first file.
 type BlockShape struct {
 	Coded        bool
-	Width        int   // its replicas or fragments
+	Width, Data  int   // its replicas or fragments, and how many hold all its bytes
 	Needed       int   // replicas, for a write
 	Bytes        int64 // of its file
 	ReplicaBytes int64
@@ -51,7 +51,7 @@ func NewPlanner(o Options, racks []int) *Planner {
 	p.placer.count()
 	blocks, _, _, _ := o.Size()
 	p.BlockShape = BlockShape{
-		Coded: p.scheme.pieces > 1, Width: p.scheme.width(), Needed: p.scheme.needed,
+		Coded: p.scheme.pieces > 1, Width: p.scheme.width(), Data: p.scheme.data, Needed: p.scheme.needed,
 		Bytes: g.length(block{}), ReplicaBytes: g.replicaSize(block{}), Blocks: blocks,
 		DeadAfter: o.deadAfter(), SearchEvery: o.scanEvery(),
 	}

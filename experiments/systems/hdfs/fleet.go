@@ -1,0 +1,236 @@
+package hdfs
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/systems/internal/stripes"
+	"nines/network"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// fleet translates a scenario for `fidelity: stripes`. What that cannot honour is refused: the error
+// is about a key of the system, or else about a fault.
+func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet, key, fault string, err error) {
+	key, err = o.checkFleet(s)
+	if err != nil {
+		return nil, key, "", err
+	}
+	f = &stripes.Fleet{
+		Options: o.settings(), Disks: int(o.disks), DiskSpeed: o.transfer,
+		CardSpeed: cmp.Or(s.Topology.Capacity.Card, network.CardDefault),
+		From:      s.Window.From.Sub(sim.Start), To: s.Window.To.Sub(sim.Start),
+	}
+	t := translator{scenario: s, options: o, name: name, racks: make(map[string][]int), index: make(map[string]int)}
+	for i, machine := range s.Machines(experiments.Selector{Name: name + "." + dataNode}) {
+		t.index[machine], t.all = i, append(t.all, i)
+	}
+	rest := t.all
+	for _, site := range s.Sites {
+		size := int(o.At(site.Name))
+		if size > 0 {
+			f.Racks, t.racks[site.Name], rest = append(f.Racks, size), rest[:size], rest[size:]
+		}
+	}
+	for i := range s.Faults {
+		one := &s.Faults[i]
+		if one.Off() || strikesNobody(one.Target) {
+			continue
+		}
+		hazard, err := t.hazard(one)
+		if err != nil {
+			return nil, "", one.Name, fmt.Errorf("fidelity: stripes cannot follow fault %q: %w", one.Name, err)
+		}
+		f.Hazards = append(f.Hazards, hazard)
+	}
+	return f, "", "", nil
+}
+
+func strikesNobody(t experiments.Target) bool { return len(t.Groups) == 1 && t.Groups[0].None }
+
+// checkFleet refuses the keys that would change the result, and that one block cannot honour.
+func (o *options) checkFleet(s *experiments.Scenario) (string, error) {
+	refuse := func(key, reason string) (string, error) {
+		return key, errors.New("fidelity: stripes " + reason + "; remove that, or set fidelity: counters")
+	}
+	c := s.Topology.Capacity
+	switch {
+	case o.Text != "":
+		return refuse("text", "stores no `text`")
+	case o.Files == 0:
+		return "files", errors.New("fidelity: stripes follows a block of the first files, but `files` is 0")
+	case o.erasure != nil && o.erasure.share < 1:
+		return refuse("erasure.share", "follows one kind of block, so it cannot honour `erasure.share`")
+	case o.Capacity > 0:
+		return refuse("capacity", "assumes that no disk is ever full, so it cannot honour `capacity`")
+	case o.paired():
+		return refuse("coordinator", "assumes that the NameNode never fails, so it cannot honour `coordinator`")
+	case c.Uplink > 0 || len(c.Of) > 0:
+		return refuse("fidelity", "cannot honour `links.uplink`, which would slow down repairs")
+	case c.Core > 0:
+		return refuse("fidelity", "cannot honour `links.core`, which would slow down repairs")
+	case isLossy(s.Topology):
+		return refuse("fidelity", "cannot honour `loss`, `corrupt` or `bandwidth` under `links`")
+	}
+	return "", nil
+}
+
+// isLossy tells whether a link can lose heartbeats, or hold up a transfer.
+func isLossy(t *network.Topology) bool {
+	for _, from := range t.Sites() {
+		for _, to := range t.Sites() {
+			l := t.Link(from, to)
+			if l.Loss > 0 || l.Corrupt > 0 || l.BytesPerSecond > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// translator turns faults into hazards.
+type translator struct {
+	scenario *experiments.Scenario
+	options  *options
+	name     string
+	all      []int            // the DataNodes
+	racks    map[string][]int // by site
+	index    map[string]int   // by the name of a DataNode
+}
+
+// harms has the kinds of fault that stripes follow.
+var harms = map[string]stripes.Harm{
+	"crash": stripes.Silences, "kill": stripes.Silences, "pause": stripes.Silences, "partition": stripes.Silences,
+	"amnesia": stripes.Wipes, "fail": stripes.FailsDisk,
+}
+
+func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) {
+	harm, known := harms[f.Kind.Name]
+	if !known {
+		return h, fmt.Errorf("it knows crash, kill, pause, partition, amnesia and fail, but not %s", f.Kind.Name)
+	}
+	h.Harm = harm
+	switch key := unhonoured(f); {
+	case key != "":
+		return h, fmt.Errorf("it cannot honour `%s`", key)
+	case len(f.Target.Groups) > 1:
+		return h, errors.New("name only the one group that is cut off")
+	case harm == stripes.FailsDisk:
+		err = t.aimAtDisks(&h, f.Target)
+	default:
+		err = t.aimAtMachines(&h, f.Target)
+	}
+	return h, cmp.Or(err, schedule(&h, f))
+}
+
+// unhonoured returns a key of a fault that stripes cannot honour, if it has one.
+func unhonoured(f *experiments.Fault) string {
+	repair := new(experiments.Repair)
+	if repaired, ok := f.Harm.(experiments.Repaired); ok {
+		repair = repaired.Repair()
+	}
+	switch {
+	case f.Follows != "":
+		return "follows"
+	case f.Target.Rolling:
+		return "rolling()"
+	case f.Together > 0:
+		return "together"
+	case f.If != experiments.Always:
+		return "if"
+	case f.Until != 0:
+		return "until"
+	case f.At != 0 && (f.Life != nil || f.Every != nil):
+		return "at"
+	case repair.Serial:
+		return "repair.discipline"
+	case repair.Delivery != nil:
+		return "repair.delivery"
+	}
+	return ""
+}
+
+// schedule gives a hazard the rate and the length of a fault.
+func schedule(h *stripes.Hazard, f *experiments.Fault) error {
+	gap, key := f.Life, "life"
+	if f.Every != nil {
+		gap, key, h.Overlaps = f.Every, "every", true
+	}
+	h.Length = f.Mend
+	if repaired, ok := f.Harm.(experiments.Repaired); ok && repaired.Repair().Time != nil {
+		h.Length = repaired.Repair().Time
+	}
+	if f.Lasts {
+		h.Length = dist.Constant(f.For)
+	}
+	switch {
+	case gap == nil:
+		return errors.New("it strikes once; give it a rate, such as `mtbf: 30d`")
+	case !dist.IsExponential(gap):
+		return fmt.Errorf("it needs a constant rate, so `%s` must be exponential", key)
+	case h.Length == nil:
+		return errors.New("it never ends; give it `repair` or `mttr`")
+	case h.Length.Mean() > float64(sim.Never):
+		return errors.New("`repair` has no finite mean")
+	}
+	h.Gap = time.Duration(dist.Saturate(gap.Mean()))
+	return nil
+}
+
+func (t *translator) aimAtDisks(h *stripes.Hazard, target experiments.Target) error {
+	of := target.Groups[0]
+	_, disks := t.scenario.Worn(of.Name)
+	isAll := of.Any == nil && disks == t.options.Components()
+	switch {
+	case isAll && target.Each && !of.Draws():
+		h.Units = singly(t.all)
+	case isAll && !target.Each && of.Counted():
+		h.Units, h.Picks, h.Pool = [][]int{t.all}, int(min(of.Random, disks)), int(disks)
+	default:
+		return errors.New("its target must be each(disk) or random(N, disk)")
+	}
+	return nil
+}
+
+func (t *translator) aimAtMachines(h *stripes.Hazard, target experiments.Target) error {
+	of := target.Groups[0]
+	isBurst := of.Counted() && !target.Each
+	if !isBurst && !of.Fixed() {
+		return errors.New("its target must be fixed machines or sites, each(), each-site() or random(N)")
+	}
+	machines := t.scenario.Machines(of)
+	var dataNodes []int
+	for _, machine := range machines {
+		if i, isDataNode := t.index[machine]; isDataNode {
+			dataNodes = append(dataNodes, i)
+		}
+	}
+	slices.Sort(dataNodes)
+	switch {
+	case len(dataNodes) == 0:
+		return errors.New("it strikes no DataNode, and stripes assume that nothing else fails")
+	case h.Harm == stripes.Wipes && len(dataNodes) < len(machines):
+		return errors.New("it can wipe the NameNode, which loses all blocks; aim it at DataNodes, or give the NameNode a site of its own")
+	case isBurst:
+		h.Units, h.Picks, h.Pool = [][]int{dataNodes}, min(int(of.Random), len(machines)), len(machines)
+	case target.EachMachine():
+		h.Units = singly(dataNodes)
+	case target.Each:
+		for _, site := range t.scenario.SitesOf(*target.Sites) {
+			if t.racks[site] != nil {
+				h.Units = append(h.Units, t.racks[site])
+			}
+		}
+	default:
+		h.Units = [][]int{dataNodes}
+	}
+	return nil
+}
+
+// singly makes a unit of each DataNode.
+func singly(dataNodes []int) [][]int { return slices.Collect(slices.Chunk(dataNodes, 1)) }

@@ -1,0 +1,124 @@
+package hdfs_test
+
+import (
+	"math"
+	"testing"
+
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/experiments/systems/hdfs"
+	"nines/experiments/systems/internal/stripes"
+)
+
+const fleet = `
+sites: {rack: {racks: 5, machines: 4}}
+systems: {fs: {kind: hdfs, fidelity: counters, files: 10, size: 12MiB}}
+measure: {to: 1y}
+`
+
+const secondsPerYear = 365.25 * 86400
+
+func fleetOf(t testing.TB, text string, settings ...string) *stripes.Fleet {
+	t.Helper()
+	f, err := hdfs.FleetOf(scenariotest.Decode(t, systems.Builtin(), text, settings...).Variants[0], "fs")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+func follow(t testing.TB, f *stripes.Fleet, seed uint64) stripes.Result {
+	t.Helper()
+	r, err := f.Estimate(seed, 0.95, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// closedForm is a value that follows from a formula. Times are in years of 365.25 days.
+type closedForm struct {
+	name     string
+	settings []string
+	of       func(stripes.Result) stripes.Estimate
+	value    float64
+	slack    float64 // the relative error of the formula
+}
+
+func closedForms() []closedForm {
+	const (
+		static   = "systems.fs.recheck=1d"
+		rs63     = "systems.fs.erasure={data: 6, parity: 3}"
+		rs104    = "systems.fs.erasure={data: 10, parity: 4}"
+		lrc      = "systems.fs.erasure={data: 12, local: 2, parity: 2}"
+		thousand = "sites={rack: {racks: 25, machines: 40}}"
+		monthly  = "faults.a={crash: each(fs.datanode), mtbf: 30d, mttr: 4h}"
+		brief    = "faults.a={crash: each(fs.datanode), mtbf: 8766h, mttr: 1h}"
+		long     = "faults.a={crash: each(fs.datanode), mtbf: 8766h, mttr: 4h}"
+		racks    = "faults.b={crash: each-site(fs.datanode), mtbf: 17532h, mttr: 2h}"
+		disks    = "faults.a={fail: each(disk), mtbf: 438300h, repair: 7d}"
+	)
+	unreadable := func(r stripes.Result) stripes.Estimate { return r.Unreadable }
+	unwritable := func(r stripes.Result) stripes.Estimate { return r.Unwritable }
+	losses := func(r stripes.Result) stripes.Estimate { return r.Losses }
+	traffic := func(r stripes.Result) stripes.Estimate { return r.Traffic }
+	return []closedForm{
+		// No fragment moves: the tail of a binomial distribution, or of a convolution of several.
+		{"three replicas", []string{static, monthly}, unreadable, 1.68640e-07, 0},
+		{"RS(10,4)", []string{static, monthly, rs104}, unreadable, 9.8865e-09, 0},
+		{"LRC(12,2,2)", []string{static, brief, lrc}, unreadable, 4.2684e-14, 0},
+		{"replicas on two racks", []string{static, brief, racks}, unreadable, 2.6023e-08, 0},
+		{"RS(6,3) on five racks", []string{static, brief, racks, rs63}, unreadable, 7.8212e-08, 0},
+		{"RS(6,3) at random", []string{static, brief, racks, rs63, thousand, "systems.fs.placement=random"}, unreadable, 7.0444e-07, 0},
+		{"RS(10,4) at random on 100 racks", []string{static, brief, racks, rs104, "sites={rack: {racks: 100, machines: 10}}", "systems.fs.placement=random"}, unreadable, 9.56e-10, 0.001},
+		{"bursts", []string{static, brief, rs104, thousand, `faults.b={crash: "random(20, fs.datanode)", every: exponential(90d), repair: 1h}`}, unreadable, 1.6192e-09, 0},
+		{"a write needs 8 of 10", []string{monthly, "sites={rack: 10}", "systems.fs.erasure={data: 6, parity: 3, write: 8}"}, unwritable, 1.9658e-05, 0.0001},
+		// All further faults must come before the first fragment is rebuilt: the leading term.
+		{"three replicas, repaired", []string{long}, unreadable, 2.7035e-13, 0.003},
+		{"RS(6,3), repaired", []string{long, rs63}, unreadable, 8.4318e-16, 0.008},
+		{"rebuilt after an hour", []string{disks, rs63, thousand, "systems.fs={files: 1, size: 10782MB, block: 1797MB, copy-speed: 1MB/s}"}, losses, 1.1971e-16 / secondsPerYear, 0.0001},
+		// The birth-and-death chain of 14 disks that are refilled in parallel.
+		{"no spare disk", []string{rs104, "sites={rack: 14}", "faults.a={fail: each(disk), mtbf: 438300h, mttr: 24h}"}, losses, 1.7982e-15 / secondsPerYear, 0},
+		// A repair reads six fragments and writes one, of which six hold the data.
+		{"traffic of RS(6,3)", []string{long, rs63}, traffic, 51.136 * 7 / 6 / 6 / secondsPerYear, 0.002},
+		// 14 fragments are rebuilt from six, and two from twelve.
+		{"traffic of LRC(12,2,2)", []string{disks, lrc, thousand}, traffic, (14*7 + 2*13) / 50.0 / 12 / secondsPerYear, 0.001},
+	}
+}
+
+func (c *closedForm) isCoveredBy(e stripes.Estimate) bool {
+	return e.Low <= c.value*(1+c.slack) && e.High >= c.value*(1-c.slack)
+}
+
+// Over ten seeds, the mean of each estimate is within 5 % of the formula, and the intervals cover
+// as often as they promise, within chance.
+func TestStripesMatchClosedForms(t *testing.T) {
+	if !scenariotest.Long() {
+		t.Skip("it makes 150 estimates: NINES_LONG=1")
+	}
+	const seeds, meanErrorMax, coverageMin = 10, 0.05, 128.0 / 140
+	covered, forms := 0, closedForms()
+	for _, c := range forms {
+		t.Run(c.name, func(t *testing.T) {
+			f, mean, width, hits := fleetOf(t, fleet, c.settings...), 0.0, 0.0, 0
+			for seed := range uint64(seeds) {
+				e := c.of(follow(t, f, seed+1))
+				if e.Withheld != "" {
+					t.Fatal(e.Withheld)
+				}
+				mean, width = mean+e.Value/c.value/seeds, width+(e.High-e.Low)/2/c.value/seeds
+				if c.isCoveredBy(e) {
+					hits++
+				}
+			}
+			covered += hits
+			t.Logf("mean ratio %.3f, intervals ±%.3f, %d of %d cover", mean, width, hits, seeds)
+			if math.Abs(mean-1) > meanErrorMax {
+				t.Errorf("the mean ratio is %.3f", mean)
+			}
+		})
+	}
+	if intervals := seeds * len(forms); float64(covered) < coverageMin*float64(intervals) {
+		t.Errorf("only %d of %d intervals cover", covered, intervals)
+	}
+}

@@ -1,0 +1,2 @@
+// Package stripes estimates how often the blocks of an hdfs are unreadable or lost, by following one.
+package stripes

@@ -1,0 +1,118 @@
+package stripes
+
+import (
+	"math"
+	"slices"
+
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// fills says how full DataNodes are, in mean fills, as the fleet ages. One block cannot know that,
+// but it matters twice: the failure of a full DataNode makes a long queue, and the NameNode deletes
+// a surplus from the fuller one. Nothing balances the fills, so they grow apart.
+type fills struct {
+	every     float64
+	snapshots [][fillSample]float64
+}
+
+const (
+	fillSample    = 32 // DataNodes that stand for all
+	fillSnapshots = 16
+)
+
+// newFills lets a sample of DataNodes live through the hazards, with their replicas as a fluid.
+func (m *model) newFills(draws *sim.Stream) fills {
+	// After so many strikes between two snapshots, the spread of the fills no longer changes.
+	const strikesMax = 16 * fillSample
+	var now [fillSample]float64
+	perDataNode := max(1, float64(m.planner.Blocks)*float64(m.planner.Width)/float64(m.machines))
+	for i := range now { // uniform, with the variance of a Poisson count
+		now[i] = max(0, 1+(draws.Float64()-0.5)*math.Sqrt(12/perDataNode))
+	}
+	f := fills{every: m.to / fillSnapshots}
+	rates, total := make([]float64, len(m.hazards)), 0.0
+	for i := range m.hazards {
+		z := &m.hazards[i]
+		rates[i] = z.strikes * z.reach * fillSample * float64(m.parts(z))
+		total += rates[i]
+	}
+	left := f.every / 2
+	for range fillSnapshots {
+		for range strikesMax {
+			left += dist.Log(draws.Open01()) / total
+			if left < 0 {
+				break
+			}
+			m.spill(&now, &m.hazards[pick(rates, total, draws)], draws)
+		}
+		f.snapshots, left = append(f.snapshots, now), f.every
+	}
+	return f
+}
+
+// parts returns in how many parts a hazard takes the replicas of a DataNode.
+func (m *model) parts(z *hazard) int {
+	if z.Harm == FailsDisk {
+		return m.Disks
+	}
+	return 1
+}
+
+// spill strikes one DataNode, and spreads the replicas that are repaired over the others. If it
+// returns with them, only the copies on emptier DataNodes stay.
+func (m *model) spill(now *[fillSample]float64, z *hazard, draws *sim.Stream) {
+	struck := int(draws.Below(fillSample))
+	had := now[struck]
+	repaired, missed := 1/float64(m.parts(z)), math.Inf(-1)
+	if z.Harm == Silences {
+		dead := seconds(dist.Draw(z.Length, draws)) - m.detection()
+		if dead <= 0 {
+			return
+		}
+		repaired, missed = min(1, dead/m.queue.batch(z.reach)), m.queue.copiedWithin(dead, z.reach)
+	}
+	each := float64(had * repaired / (fillSample - 1))
+	for other := range now {
+		if other != struck && now[other]+missed < had {
+			now[other] += each
+			now[struck] -= each
+		}
+	}
+}
+
+func (f *fills) at(age float64) *[fillSample]float64 {
+	return &f.snapshots[int(min(age/f.every, fillSnapshots-1))]
+}
+
+// ofHolder draws the fill of a DataNode that has a given replica.
+func (f *fills) ofHolder(age float64, draws *sim.Stream) float64 {
+	now, total := f.at(age), 0.0
+	for _, fill := range now {
+		total += fill
+	}
+	return now[pick(now[:], total, draws)]
+}
+
+// used draws how full the NameNode finds the DataNode of a replica, in an arbitrary unit.
+func (f *fills) used(r *replica, age float64, draws *sim.Stream) int64 {
+	const unit = 1 << 30
+	fill := f.at(age)[draws.Below(fillSample)]
+	if !r.rebuilt {
+		fill = f.ofHolder(age, draws)
+	}
+	return dist.Saturate((fill-r.missed)*unit) + int64(draws.Below(1<<10)) // equal draws must not tie
+}
+
+// pick draws an index in proportion to some weights.
+func pick(weights []float64, total float64, draws *sim.Stream) int {
+	left := float64(draws.Float64() * total)
+	at := slices.IndexFunc(weights, func(weight float64) bool {
+		left -= weight
+		return left < 0
+	})
+	if at < 0 { // by rounding
+		return len(weights) - 1
+	}
+	return at
+}

@@ -1,0 +1,134 @@
+package stripes
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"nines/nodes/storage/hdfs"
+	"nines/sim/dist"
+)
+
+// Fleet is a cluster of DataNodes and its faults.
+type Fleet struct {
+	hdfs.Options
+	Racks     []int // their DataNodes, which are counted from 0 in this order
+	Disks     int   // of each DataNode
+	DiskSpeed int64 // bytes a second
+	CardSpeed int64
+	Hazards   []Hazard
+
+	// From and To are the measured part of the fleet's life, which begins with fresh layouts.
+	From, To time.Duration
+}
+
+// Hazard is a fault that arrives at a constant rate.
+type Hazard struct {
+	Harm Harm
+	// Units are disjoint sets of DataNodes. Each unit is struck by itself, and as a whole.
+	// If disks fail, a unit is one DataNode, and each of its disks is struck by itself.
+	Units [][]int
+	// Picks, if not 0, makes the fault a burst: it strikes so many of Pool machines or disks,
+	// drawn anew each time. There is then one unit, with the DataNodes of the pool.
+	Picks, Pool int
+
+	Gap time.Duration // the mean time before it strikes a unit
+	// Overlaps tells that the next gap begins with a strike. Otherwise it begins with the repair.
+	Overlaps bool
+	Length   dist.Distribution
+}
+
+// Harm is what a fault does to the replicas that it strikes.
+type Harm uint8
+
+const (
+	Silences  Harm = iota // the DataNode does not answer, and returns with its replicas
+	Wipes                 // the DataNode does not answer, and returns empty
+	FailsDisk             // the DataNode reports that the replicas of one disk are gone
+)
+
+// hazard is a Hazard in the form in which the model uses it. All its times are seconds.
+type hazard struct {
+	Hazard
+	rate    float64     // of one unit or disk
+	unitOf  []int32     // by DataNode; spared if the hazard does not strike it
+	reach   float64     // the share of all replicas that one strike affects
+	strikes float64     // a second, in the whole fleet
+	hits    [][]float64 // of a burst: the chances of 0, 1, ... hits, by the number of exposed replicas
+}
+
+const spared = -1
+
+// model is a fleet with what follows from it. It belongs to one estimate.
+type model struct {
+	*Fleet
+	planner  *hdfs.Planner
+	machines int
+	hazards  []hazard
+	queue    queue
+	from, to float64
+
+	// watchesAll tells that the faults of all DataNodes are followed, and not only those of the
+	// block's holders. That matters where a repair may find no DataNode to go to.
+	watchesAll bool
+}
+
+var never = math.Inf(1)
+
+func newModel(f *Fleet) *model {
+	// With more DataNodes than these to spare, the block becomes unreadable long before they are all down.
+	const sparesMin = 4
+	m := &model{Fleet: f, planner: hdfs.NewPlanner(f.Options, f.Racks), from: f.From.Seconds(), to: f.To.Seconds()}
+	for _, size := range f.Racks {
+		m.machines += size
+	}
+	m.watchesAll = m.machines-m.planner.Width <= max(sparesMin, m.planner.Width)
+	for _, h := range f.Hazards {
+		m.hazards = append(m.hazards, m.prepare(h))
+	}
+	m.queue = m.newQueue()
+	return m
+}
+
+func (m *model) prepare(h Hazard) hazard {
+	z := hazard{Hazard: h, rate: 1 / h.Gap.Seconds(), unitOf: slices.Repeat([]int32{spared}, m.machines)}
+	targeted := 0
+	for unit, members := range h.Units {
+		targeted += len(members)
+		for _, node := range members {
+			z.unitOf[node] = int32(unit)
+		}
+	}
+	share, units := float64(targeted)/float64(m.machines), float64(len(h.Units))
+	switch {
+	case h.Picks > 0:
+		z.reach = share * float64(h.Picks) / float64(h.Pool)
+	case h.Harm == FailsDisk:
+		units *= float64(m.Disks)
+		z.reach = share / units
+	default:
+		z.reach = share / units
+	}
+	z.strikes = units * z.rate
+	if !h.Overlaps {
+		z.strikes *= 1 - z.inForce()
+	}
+	return z
+}
+
+// inForce returns the share of the time in which a unit suffers from a hazard.
+func (z *hazard) inForce() float64 {
+	load := z.load()
+	if z.Overlaps {
+		return dist.ChanceOf(load)
+	}
+	return load / (1 + load)
+}
+
+// load returns the mean length of a strike over the mean gap.
+func (z *hazard) load() float64 { return float64(z.rate * seconds(z.Length.Mean())) }
+
+func seconds(nanoseconds float64) float64 { return max(0, nanoseconds) / 1e9 }
+
+// closes tells whether a harm keeps a DataNode from taking new replicas.
+func (m *model) closes(h Harm) bool { return h != FailsDisk || m.Disks == 1 }

@@ -1,0 +1,312 @@
+package stripes
+
+import (
+	"nines/sim/dist"
+)
+
+// The quantities that histories add up.
+const (
+	unreadable = iota // seconds
+	degraded
+	losses
+	traffic // replicas that are read or written
+	quantities
+)
+
+// sum is a weighted sum, and what it would be if everything doubtful were at its best or its worst.
+type sum struct{ value, low, high float64 }
+
+func (s *sum) add(value, doubt float64) {
+	s.value += value
+	s.low += value / doubt
+	s.high += float64(value * doubt)
+}
+
+func (s sum) plus(other sum) sum {
+	return sum{s.value + other.value, s.low + other.low, s.high + other.high}
+}
+
+func (s sum) times(factor float64) sum {
+	return sum{float64(s.value * factor), float64(s.low * factor), float64(s.high * factor)}
+}
+
+// tally is what some histories have seen.
+type tally struct {
+	time float64 // of the measured window
+	of   [quantities]sum
+}
+
+func (t *tally) add(other *tally) {
+	t.time += other.time
+	for i, s := range other.of {
+		t.of[i] = t.of[i].plus(s)
+	}
+}
+
+// history is a path of a block. Its weight is how often a block takes such a path in its life.
+type history struct {
+	*block
+	weight   float64
+	doubt    float64 // the factor by which the weight may be wrong, because the path rests on models
+	crowding int     // of the layout that it began with
+	measured bool    // it began in the measured window
+}
+
+// branch is a number of histories that go on from one state: with a fault, or by ageing.
+type branch struct {
+	history
+	stratum *stratum
+	count   int
+
+	ages bool
+	blow blow
+	// The state lasts for this length, unless one of the faults with this total rate ends it.
+	length, total float64
+}
+
+// sampler estimates by splitting. A history follows the block without any further fault, and offers
+// each fault that might have come as a branch with its exact weight. Strata decide how many
+// histories a branch gets, so that five faults at once are seen as often as one.
+type sampler struct {
+	mover
+	layouts layouts
+	strata  strata
+	least   int // crowding; layouts with less are sampled with these
+
+	branches []branch // a stack: those of a history are followed when it has ended
+	comb     float64  // rounds the numbers of histories; see offer
+	spare    []*block
+	faults   []blow
+
+	stepsMax int64 // it gives up there
+	depth    int
+	drifts   bool
+}
+
+// depthMax bounds the faults in a row after which a block has not been whole.
+const depthMax = 100_000
+
+func (s *sampler) gaveUp() bool { return s.steps >= s.stepsMax }
+
+// batch returns an unbiased tally of the life of one block.
+func (s *sampler) batch() (t tally) {
+	const freshLayouts = 512
+	s.fills = s.newFills(&s.draws)
+	s.comb = s.draws.Float64()
+	for range freshLayouts {
+		b, weight := s.layouts.fresh(&s.mover)
+		s.steps++
+		s.offerLayout(history{block: b, weight: weight / freshLayouts, doubt: 1, crowding: s.least - 1})
+	}
+	s.descend(0, &t)
+	return t
+}
+
+// descend follows the branches above a height of the stack, and all that branch off them.
+func (s *sampler) descend(height int, t *tally) {
+	s.depth++
+	if s.depth > depthMax {
+		s.stepsMax = 0
+	}
+	for len(s.branches) > height {
+		last := len(s.branches) - 1
+		from := s.branches[last]
+		s.branches = s.branches[:last]
+		for i := 0; i < from.count && !s.gaveUp(); i++ {
+			seen := s.follow(&from)
+			from.stratum.credit(&seen)
+			t.add(&seen)
+		}
+		s.spare = append(s.spare, from.block)
+	}
+	s.depth--
+}
+
+// follow makes one history of a branch, and returns what it and its descendants have seen.
+func (s *sampler) follow(from *branch) (t tally) {
+	h, height, steps := from.history, len(s.branches), s.steps
+	h.block, s.comb = s.clone(from.block), s.draws.Float64()
+	if from.ages {
+		s.age(h, &t)
+	} else {
+		h.now += s.arrival(from.length, from.total)
+		h.measured = h.measured || from.total == 0 && h.now >= s.from
+		s.strike(h.block, from.blow)
+		s.recover(h, &t)
+	}
+	from.stratum.charge(s.steps - steps)
+	s.spare = append(s.spare, h.block)
+	s.descend(height, &t)
+	return t
+}
+
+// arrival draws when a fault comes, given that one does within some time.
+func (s *sampler) arrival(length, total float64) float64 {
+	if total == 0 {
+		return float64(s.draws.Float64() * length)
+	}
+	return min(length, dist.HazardOf(s.draws.Float64()*dist.ChanceOf(total*length))/total)
+}
+
+// recover follows a block until it is whole or lost, with the weight that no further fault comes.
+func (s *sampler) recover(h history, t *tally) {
+	var seen tally
+	for next := h.next(); next != never && !h.lost; next = h.next() {
+		var total float64
+		s.faults, total = s.blows(h.block, s.faults[:0])
+		total = max(total, rateMin)
+		length := next - h.now
+		struck := dist.ChanceOf(total * length)
+		exposure := h.weight * struck / total
+
+		// What happens while the block waits for other blocks is as doubtful as that wait.
+		exposed := h
+		if h.repair.waits() {
+			exposed.doubt *= 1 + float64((s.queue.doubt-1)*h.repair.queued)
+		}
+		seen.spend(exposed, exposure)
+		s.offerFaults(exposed, exposure, length, total)
+
+		h.weight, h.now = h.weight*(1-struck), next
+		seen.of[traffic].add(h.weight*float64(s.settle(h.block)), h.doubt)
+	}
+	if h.lost {
+		seen.of[losses].add(h.weight, h.doubt)
+	} else {
+		s.rest(h.block)
+		h.doubt *= driftDoubt
+		s.drifts = s.offerLayout(h) || s.drifts
+	}
+	if h.measured {
+		t.add(&seen)
+	}
+}
+
+// rateMin stands for no faults at all.
+const rateMin = 1e-30
+
+const driftDoubt = 1.4
+
+// spend notes some weighted time in the present state of a block.
+func (t *tally) spend(h history, time float64) {
+	t.time += time
+	if h.unavailable > 0 {
+		t.of[degraded].add(time, h.doubt)
+	}
+	if !h.readable {
+		t.of[unreadable].add(time, h.doubt)
+	}
+}
+
+// age lets a block live at the real rates, and offers its faults while it is whole and has the
+// crowding of the history. It ends when the crowding falls below that, because a block that
+// returns from there is offered by the history that makes it return. So no time counts twice.
+func (s *sampler) age(h history, t *tally) {
+	for h.now < s.to && !h.lost && !s.gaveUp() {
+		var total float64
+		s.faults, total = s.blows(h.block, s.faults[:0])
+		arrives, next := never, h.next()
+		if s.layouts.ages && total > 0 {
+			arrives = h.now - dist.Log(s.draws.Open01())/total
+		}
+		if next == never {
+			s.rest(h.block)
+			crowding := s.crowding(h.block)
+			if crowding < h.crowding {
+				return
+			}
+			if crowding == h.crowding {
+				s.offerCalm(h, min(arrives, s.to), t)
+			}
+		}
+		h.now = min(arrives, next)
+		switch {
+		case h.now >= s.to:
+			s.steps++
+		case arrives < next:
+			s.strike(h.block, s.drawBlow(total))
+		default:
+			s.settle(h.block)
+		}
+	}
+}
+
+func (s *sampler) drawBlow(total float64) blow {
+	left := float64(s.draws.Float64() * total)
+	for _, b := range s.faults {
+		left -= b.rate
+		if left < 0 {
+			return b
+		}
+	}
+	return s.faults[len(s.faults)-1] // by rounding
+}
+
+func (s *sampler) crowding(b *block) int { return max(s.least, s.layouts.crowding(b)) }
+
+// offerCalm offers the faults of a whole block up to some time.
+func (s *sampler) offerCalm(h history, until float64, t *tally) {
+	t.time += float64(h.weight * max(0, until-max(h.now, s.from)))
+	h.measured = false
+	s.offerFaults(h, h.weight*(until-h.now), until-h.now, 0)
+}
+
+// offerLayout offers a whole block for ageing, once for each crowding that it has newly reached,
+// and tells whether there is any.
+func (s *sampler) offerLayout(h history) (isWorse bool) {
+	reached := s.crowding(h.block)
+	isWorse = reached > h.crowding
+	for h.crowding < reached && h.now < s.to {
+		h.crowding++
+		s.offer(branch{history: h, ages: true}, stratumKey{crowding: int16(h.crowding), hazard: ageing})
+	}
+	return isWorse
+}
+
+// offerFaults offers the faults that may come in some weighted time of a state.
+func (s *sampler) offerFaults(h history, exposure, length, total float64) {
+	// Once a block is unreadable, more faults tell nothing new.
+	worst := s.planner.Width - s.planner.Data + 1
+	for _, b := range s.faults {
+		key := stratumKey{crowding: int16(h.crowding), hazard: int32(b.hazard), destroyed: int16(h.destroyed)}
+		key.unavailable = int16(min(worst, h.unavailable+b.hits))
+		if s.hazards[b.hazard].Harm != Silences {
+			key.destroyed = int16(min(worst, h.destroyed+b.hits))
+		}
+		if s.watchesAll {
+			key.outages = int16(len(h.outages))
+		}
+		h.weight = exposure * b.rate
+		s.offer(branch{history: h, blow: b, length: length, total: total}, key)
+	}
+}
+
+// offer gives a branch as many histories as its stratum wants, with the branch's weight on average.
+// The branches of one history are rounded together, like the teeth of a comb, so that a history
+// with one successor on average has about one.
+func (s *sampler) offer(b branch, key stratumKey) {
+	if b.weight < weightMin {
+		return
+	}
+	b.stratum = s.strata.at(key)
+	each := b.stratum.admit(b.weight)
+	s.comb += b.weight / each
+	b.count = int(s.comb)
+	s.comb -= float64(b.count)
+	if b.count > 0 {
+		b.block, b.weight = s.clone(b.block), each
+		s.branches = append(s.branches, b)
+	}
+}
+
+// weightMin keeps weights and their squares within floating-point numbers.
+const weightMin = 1e-140
+
+func (s *sampler) clone(b *block) *block {
+	clone := new(block)
+	if len(s.spare) > 0 {
+		clone, s.spare = s.spare[len(s.spare)-1], s.spare[:len(s.spare)-1]
+	}
+	clone.copyFrom(b)
+	return clone
+}

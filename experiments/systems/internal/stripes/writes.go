@@ -1,0 +1,152 @@
+package stripes
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/sim/dist"
+)
+
+// domain is a set of DataNodes that some hazards strike, with the smaller sets in it.
+type domain struct {
+	size    int
+	hazards []*hazard
+	parts   []*domain
+}
+
+// chanceMin is where chances are taken for zero, just above the end of floating-point numbers.
+const chanceMin = 1e-300
+
+// unwritable returns the share of the time in which fewer DataNodes are up than a write needs. A
+// write may use any DataNodes, and the hazards are independent, so a convolution is exact for any
+// distribution of their lengths.
+func (m *model) unwritable() Estimate {
+	fleet, nested := m.nest()
+	burstsOfDisks := slices.ContainsFunc(m.hazards, func(z hazard) bool { return z.Picks > 0 && !m.closes(z.Harm) })
+	switch {
+	case !nested:
+		return Estimate{Withheld: "the targets of two faults overlap, and neither contains the other"}
+	case burstsOfDisks:
+		return Estimate{Withheld: "it is not computed for bursts of disk failures on DataNodes with several disks"}
+	}
+	// A larger count cannot fall below the need, unless more bursts are in force than ever are.
+	counts := m.planner.Needed
+	for i := range m.hazards {
+		counts += m.hazards[i].Picks * len(m.hazards[i].burstsInForce())
+	}
+	share := 0.0
+	for count, chance := range m.up(fleet, counts) {
+		if count < m.planner.Needed {
+			share += chance
+		}
+	}
+	return Estimate{Value: share, Low: share, High: share, Exact: true}
+}
+
+// nest returns the tree of the hazards' units. It fails if two units cross.
+func (m *model) nest() (fleet *domain, nested bool) {
+	type unit struct {
+		members []int
+		hazard  *hazard
+	}
+	var units []unit
+	for i := range m.hazards {
+		for _, members := range m.hazards[i].Units {
+			units = append(units, unit{members, &m.hazards[i]})
+		}
+	}
+	slices.SortStableFunc(units, func(a, b unit) int { return cmp.Compare(len(b.members), len(a.members)) })
+	fleet = &domain{size: m.machines}
+	smallest := slices.Repeat([]*domain{fleet}, m.machines) // that has a DataNode, so far
+	for _, u := range units {
+		d := smallest[u.members[0]]
+		if slices.ContainsFunc(u.members, func(node int) bool { return smallest[node] != d }) {
+			return nil, false
+		}
+		if len(u.members) < d.size {
+			part := &domain{size: len(u.members)}
+			d.parts, d = append(d.parts, part), part
+			for _, node := range u.members {
+				smallest[node] = part
+			}
+		}
+		d.hazards = append(d.hazards, u.hazard)
+	}
+	return fleet, true
+}
+
+// up returns the chances that 0, 1, ... DataNodes of a domain are up, for at most so many counts.
+func (m *model) up(d *domain, counts int) []float64 {
+	unharmed := d.size
+	for _, part := range d.parts {
+		unharmed -= part.size
+	}
+	chances := make([]float64, unharmed+1)
+	chances[unharmed] = 1
+	chances = chances[:min(counts, len(chances))]
+	for _, part := range d.parts {
+		chances = convolve(chances, m.up(part, counts), counts)
+	}
+	for _, z := range d.hazards {
+		if z.Picks > 0 {
+			chances = z.afterBursts(chances)
+			continue
+		}
+		down := z.inForce()
+		if z.Harm == FailsDisk { // one disk is enough
+			down = power(down, m.Disks)
+		}
+		for count := range chances {
+			chances[count] = float64(chances[count] * (1 - down))
+		}
+		chances[0] += down
+	}
+	return chances
+}
+
+func power(x float64, n int) float64 {
+	product := 1.0
+	for range n {
+		product *= x
+	}
+	return product
+}
+
+// convolve returns the first chances of the sum of two independent counts.
+func convolve(a, b []float64, counts int) []float64 {
+	total := make([]float64, min(counts, len(a)+len(b)-1))
+	for i, x := range a {
+		for j := 0; x >= chanceMin && j < len(b) && i+j < len(total); j++ {
+			total[i+j] += float64(x * b[j])
+		}
+	}
+	return total
+}
+
+// burstsInForce returns the chances that 0, 1, ... strikes of a burst are in force.
+func (z *hazard) burstsInForce() []float64 {
+	switch {
+	case z.Picks == 0:
+		return nil
+	case !z.Overlaps:
+		return []float64{1 - z.inForce(), z.inForce()}
+	}
+	mean := z.load()
+	chances := []float64{dist.Exp(-mean)}
+	for count := 1; chances[count-1] >= chanceMin; count++ {
+		chances = append(chances, chances[count-1]*mean/float64(count))
+	}
+	return chances
+}
+
+// afterBursts returns the chances of counts of DataNodes after the bursts in force have taken theirs.
+func (z *hazard) afterBursts(chances []float64) []float64 {
+	mixed := make([]float64, len(chances))
+	for _, inForce := range z.burstsInForce() {
+		for count, chance := range chances {
+			mixed[count] += float64(inForce * chance)
+		}
+		z.thin(chances)
+	}
+	return mixed
+}
