@@ -54,9 +54,13 @@ type chain struct {
 //   - lives and repairs are exponential
 //   - a repair waits for no spare, no rebuild and no other group
 //   - no group shares a disk with another one, and no error is latent
+//   - only the number of missing disks matters, which rules out local groups
 func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain, exact bool) {
 	wear, err := o.wear(s, p)
 	if err != nil || wear.Mend == nil || !dist.IsExponential(wear.Life) || !dist.IsExponential(wear.Mend) {
+		return c, false
+	}
+	if o.LocalGroups > 0 {
 		return c, false
 	}
 	l, repair := o.layout(), wear.Harm.(experiments.Repaired).Repair()

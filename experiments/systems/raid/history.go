@@ -228,14 +228,20 @@ func (h *diskHistory) note(format string, values ...any) {
 	}
 }
 
-// weigh finds out how many bytes are gone with a disk of the counters.
-func (h *diskHistory) weigh(e durability.Event) {
+// rows returns how many rows each disk of an array has: all, or none if it is out.
+func (h *diskHistory) rows(array int64) []int64 {
 	rows := make([]int64, h.layout.Disks)
 	for place := range rows {
-		if !h.out[e.Array*h.layout.Disks+int64(place)] {
+		if !h.out[array*h.layout.Disks+int64(place)] {
 			rows[place] = h.layout.Rows
 		}
 	}
+	return rows
+}
+
+// weigh finds out how many bytes are gone with a disk of the counters.
+func (h *diskHistory) weigh(e durability.Event) {
+	rows := h.rows(e.Array)
 	if e.Defect {
 		h.damage(h.sectors(e, rows))
 		return

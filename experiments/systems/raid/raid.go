@@ -77,7 +77,11 @@ func (o *options) Params() []param.Param {
 				"rotating parity; 6: double parity (P and Q); 10: striped mirrors; rs: Reed–Solomon"},
 		{Name: "disks", Value: param.Int(&o.Disks, 1, 255), Default: "8", Doc: "number of disks in an array"},
 		{Name: "checks", Label: "parity disks", Value: param.Int(&o.Checks, 1, 254),
-			Doc: "number of parity chunks per stripe, for `level: rs` only. The array survives that many disk failures; default: 2"},
+			Doc: "number of parity chunks per stripe, for `level: rs` only. Without `groups`, the array survives that many disk failures; default: 2"},
+		{Name: "groups", Label: "local groups", Value: param.Int(&o.LocalGroups, 1, 127),
+			Doc: "number of local groups, for `level: rs` only, which makes the code a local reconstruction code (LRC). Each group of data disks " +
+				"gets one of the `checks` as its own parity, so that a single failed disk is rebuilt from its group alone. The other checks cover " +
+				"all data. `{disks: 10, checks: 4, groups: 2}` is LRC(6,2,2). Parity does not rotate; default: no groups"},
 		{Name: "copies", Label: "mirror copies", Value: param.Int(&o.Copies, 2, 255), Doc: "number of disks that hold each chunk, for `level: 10` only; default: 2"},
 		{Name: "spares", Label: "hot spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
 			Doc: "number of hot spares. A spare replaces a failed disk, and the rebuild starts immediately. If a `fail` fault specifies " +
@@ -197,9 +201,17 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 		return "copies", fmt.Errorf("`copies` applies only to level 10; in level 1, every disk is a full mirror")
 	case o.Checks > 0 && l.Level != raid.ReedSolomon:
 		return "checks", fmt.Errorf("%v has a fixed number of parity chunks; `checks` applies only to level: rs", l.Level)
+	case o.LocalGroups > 0 && l.Level != raid.ReedSolomon:
+		return "groups", fmt.Errorf("%v has no local groups; `groups` applies only to level: rs", l.Level)
 	}
-	if err := l.Validate(); err != nil {
+	ungrouped := l
+	ungrouped.LocalGroups = 0
+	if err := ungrouped.Validate(); err != nil {
 		return "disks", err
+	}
+	err := l.Validate()
+	if err != nil {
+		return "groups", err
 	}
 	if o.counters {
 		return o.checkCounters()

@@ -40,6 +40,8 @@ func (o *options) Rarity(s *experiments.Scenario, p *experiments.Placed, event s
 		r.Exact = func() experiments.Odds { return c.odds(float64(s.Window.Length())) }
 		r.Counts = c.renewed && (c.groups == 1 || c.apart())
 		return r, nil
+	case o.estimate == exactly && o.LocalGroups > 0:
+		return nil, errors.New("the exact Markov chain only counts the failed disks, but with `groups` it matters which disks fail; set estimate: sampling")
 	case o.estimate == exactly:
 		return nil, errors.New("the exact Markov chain needs exponential lifetimes and repair times, no delivery time, no " +
 			"latent sector errors, and redundancy groups that share neither disks nor a serial repair; set estimate: sampling")

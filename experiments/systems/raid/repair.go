@@ -6,8 +6,9 @@ import "slices"
 func (h *diskHistory) beginRepair(array, place int64) {
 	disk := array*h.layout.Disks + place
 	h.out[disk] = true
-	for _, group := range h.options.Shape.Groups {
-		if slices.Contains(group, place) && h.missing(array, group) > h.layout.Tolerates() {
+	for number, group := range h.options.Shape.Groups {
+		atRisk := slices.Contains(group, place) && h.missing(array, group) > h.layout.Tolerates()
+		if atRisk && h.layout.Unreadable(int64(number), h.rows(array)) > 0 {
 			return
 		}
 	}

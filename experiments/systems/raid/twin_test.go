@@ -49,7 +49,11 @@ faults:  {wear: {fail: each(disk), life: weibull(1.12, 1500h), repair: {time: ex
 measure: {to: 1y}
 `
 	losses := 0
-	for _, level := range []string{"0", "1", "3", "4", "5", "6", "10", "rs"} {
+	for _, level := range []string{"0", "1", "3", "4", "5", "6", "10", "rs", "lrc"} {
+		code := []string{"systems.array.level=" + level}
+		if level == "lrc" {
+			code = []string{"systems.array.level=rs", "systems.array.disks=7", "systems.array.checks=3", "systems.array.groups=2"}
+		}
 		for _, settings := range [][]string{
 			nil,
 			{"faults.wear.repair.discipline=serial"},
@@ -58,7 +62,7 @@ measure: {to: 1y}
 		} {
 			for seed := range uint64(3) {
 				told := func(fidelity string) []experiments.Occurrence {
-					all := append(slices.Clone(settings), "systems.array.level="+level, "systems.array.fidelity="+fidelity)
+					all := append(slices.Concat(settings, code), "systems.array.fidelity="+fidelity)
 					if fidelity == "bytes" {
 						all = append(all, "measure.report=[intact(array)]")
 					}

@@ -62,7 +62,7 @@ func (s *Sampler) advance() (next pending, fails bool) {
 // loss nearer. It returns the sums of both, and how many more failures lose data.
 func (s *Sampler) expose(until pending) (ahead, favour, needed float64) {
 	b := s.branch
-	least := b.options.Shape.Tolerates + 1 - slices.Max(b.missing)
+	least := max(1, b.options.Shape.Tolerates+1-slices.Max(b.missing))
 	age, hazard := int64(-1), 0.0
 	for disk := range int32(len(b.disks)) {
 		e := &s.exposed[disk]
@@ -86,13 +86,17 @@ func (s *Sampler) expose(until pending) (ahead, favour, needed float64) {
 	return ahead, favour, float64(least)
 }
 
-// needed returns how many failures lose data, if that of a disk is the first.
+// needed returns how many failures lose data, if that of a disk is the first. With a
+// Code it may take more, unless the answer is 1.
 func (s *Sampler) needed(disk int32) int64 {
 	b, missing := s.branch, int64(0)
 	for _, g := range b.groups[disk] {
+		if b.loses(0, g, int64(disk)) {
+			return 1
+		}
 		missing = max(missing, b.missing[g])
 	}
-	return b.options.Shape.Tolerates + 1 - missing
+	return max(2, b.options.Shape.Tolerates+1-missing)
 }
 
 // choose draws a disk by its favour.

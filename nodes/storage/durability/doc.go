@@ -14,6 +14,9 @@
 //	missing 0       1        0         1  2  1    0
 //	                                      └─ RAID-5 loses data, RAID-6 does not
 //
+// With a local reconstruction code it also matters which disks are missing. Once
+// the counter is above what is always survived, the code itself is asked.
+//
 // Ten years of a thousand disks take a fraction of a millisecond. The same
 // history can be played to an array of real bytes, package raid; the two lose
 // data in the same events.

@@ -1,8 +1,10 @@
 package durability
 
 import (
+	"slices"
 	"time"
 
+	"nines/nodes/storage/erasure"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -30,19 +32,46 @@ func (m *Mission) lack(disk int32) {
 func (m *Mission) miss(array, g, disk int64) bool {
 	missing := &m.missing[array*int64(len(m.options.Shape.Groups))+g]
 	*missing++
-	switch tooMany := *missing - m.options.Shape.Tolerates; {
-	case tooMany == 1:
+	switch {
+	case *missing < m.options.Shape.Tolerates:
+	case !m.loses(array, g):
+		spoilt, found := m.defective(array, g)
+		if found {
+			m.lose(Event{Array: array, Which: g, Disk: spoilt, Defect: true})
+		}
+		return found
+	case m.loses(array, g, disk): // even with this disk
+		m.tell(Event{Kind: Worsened, Array: array, Which: g, Disk: disk})
+	default:
 		m.lose(Event{Array: array, Which: g, Disk: disk})
 		return true
-	case tooMany > 1:
-		m.tell(Event{Kind: Worsened, Array: array, Which: g, Disk: disk})
-	case tooMany == 0:
-		if disk, found := m.defective(array, g); found {
-			m.lose(Event{Array: array, Which: g, Disk: disk, Defect: true})
-			return true
-		}
 	}
 	return false
+}
+
+// loses tells whether a group lacks too many disks for its data. It supposes that the
+// flipped disks of the group are missing if they work, and work if they are missing.
+func (m *Mission) loses(array, g int64, flipped ...int64) bool {
+	shape := &m.options.Shape
+	disks := m.disks[array*shape.Disks:]
+	missing := m.missing[array*int64(len(shape.Groups))+g]
+	for _, d := range flipped {
+		if disks[d].down {
+			missing--
+		} else {
+			missing++
+		}
+	}
+	if missing <= shape.Tolerates || shape.Code == nil {
+		return missing > shape.Tolerates
+	}
+	var present erasure.Set
+	for piece, d := range shape.Groups[g] {
+		if disks[d].down == slices.Contains(flipped, d) {
+			present.Add(piece)
+		}
+	}
+	return !shape.Code.Decodable(present)
 }
 
 // lose notes a loss.
@@ -56,8 +85,8 @@ func (m *Mission) lose(e Event) {
 	m.tell(e)
 }
 
-// defective returns the first remaining disk of a group, all of which must be
-// read, that has a sector which cannot be.
+// defective returns the first remaining disk of a group that the data cannot do
+// without, and that has a sector which cannot be read.
 func (m *Mission) defective(array, g int64) (first int64, found bool) {
 	o := &m.options
 	if o.Latent == nil && o.Unreadable == 0 {
@@ -65,7 +94,7 @@ func (m *Mission) defective(array, g int64) (first int64, found bool) {
 	}
 	for _, d := range o.Shape.Groups[g] {
 		disk := int32(array*o.Shape.Disks + d)
-		if m.disks[disk].down {
+		if m.disks[disk].down || !m.loses(array, g, d) {
 			continue
 		}
 		// Each of them is asked, for draws must not depend on what others say.

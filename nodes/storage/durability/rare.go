@@ -177,7 +177,8 @@ func (s *Sampler) risk(disk int32) (chance float64) {
 	for other := range int32(len(b.disks)) {
 		read := false
 		for _, g := range b.groups[other] {
-			if other != disk && !b.disks[other].down && b.missing[g]+1 == o.Shape.Tolerates && slices.Contains(b.groups[disk], g) {
+			remains := other != disk && !b.disks[other].down && slices.Contains(b.groups[disk], g)
+			if remains && b.loses(0, g, int64(disk), int64(other)) {
 				chance += float64((1 - chance) * o.Unreadable)
 				read = true
 			}

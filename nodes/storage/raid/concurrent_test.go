@@ -65,7 +65,7 @@ func (c *crowd) read() {
 func TestACrowdOfRequestsWhileDisksFail(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		a := everyArray[rapid.IntRange(2, len(everyArray)-1).Draw(rt, "array")]
-		o := Options{Layout: Layout{Rows: 4, Checks: a.checks}, RebuildPercent: 50}
+		o := Options{Layout: Layout{Rows: 4, Checks: a.checks, LocalGroups: a.groups}, RebuildPercent: 50}
 		r := newRig(t, a.level, a.disks, o)
 		if rapid.Bool().Draw(rt, "journal") {
 			o.Journal = disk.New(r.engine, "journal", disk.Options{Capacity: 64 << 10})

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"nines/nodes/storage/erasure"
 	"nines/nodes/view"
 )
 
@@ -113,9 +114,9 @@ func (p *Picture) row(columns []column, row int64) (view.Heading, []view.Cell) {
 		if !used {
 			continue
 		}
-		c, absent, lost := p.Layout.chunkCell(stripe, piece), p.absent(disk.place, row), p.lost(stripe)
+		c, absent := p.Layout.chunkCell(stripe, piece), p.absent(disk.place, row)
 		switch {
-		case absent && lost || p.spoilt(disk.place, row):
+		case p.lost(stripe, piece) || p.spoilt(disk.place, row):
 			c.Look, c.Says, h.Bad = view.Bad, "cannot be rebuilt", true
 		case disk.Bad:
 			c.Look, c.Says = view.Bad, "on a failed disk"
@@ -130,15 +131,15 @@ func (p *Picture) row(columns []column, row int64) (view.Heading, []view.Cell) {
 // absent tells whether a place lacks a chunk, or a part of it.
 func (p *Picture) absent(place, row int64) bool { return row >= p.Rows[place] || p.spoilt(place, row) }
 
-// lost tells whether a stripe lacks more pieces than it can.
-func (p *Picture) lost(stripe int64) bool {
-	absent := int64(0)
-	for piece := range p.Layout.Pieces() {
-		if p.absent(p.Layout.Place(stripe, piece)) {
-			absent++
+// lost tells whether a piece of a stripe is absent and cannot be computed.
+func (p *Picture) lost(stripe, piece int64) bool {
+	var absent erasure.Set
+	for other := range p.Layout.Pieces() {
+		if p.absent(p.Layout.Place(stripe, other)) {
+			absent.Add(int(other))
 		}
 	}
-	return absent > p.Layout.Tolerates()
+	return absent.Has(int(piece)) && p.Layout.irreparable(absent).Has(int(piece))
 }
 
 // rebuilding tells whether a place is getting its data back.
@@ -151,8 +152,8 @@ func (p *Picture) futile(place int64) bool {
 	if p.array != nil && p.array.members[place].futile {
 		return true
 	}
-	last, _, used := p.Layout.At(place, p.Layout.Rows-1)
-	return used && p.Rows[place] < p.Layout.Rows && p.lost(last)
+	last, piece, used := p.Layout.At(place, p.Layout.Rows-1)
+	return used && p.Rows[place] < p.Layout.Rows && p.lost(last, piece)
 }
 
 // markFutile remembers a loss, which the rows no longer tell once one of the spares is full.
@@ -188,6 +189,10 @@ func (l Layout) chunkCell(stripe, piece int64) view.Cell {
 		return view.Cell{Look: view.Solid, Text: lettered("D", nth+piece+1), Says: "data"}
 	case l.Level == Level1 || l.Level == Level10:
 		return view.Cell{Look: view.Striped, Text: lettered("D", nth+1), Says: "mirror copy"}
+	case check < l.LocalGroups:
+		return view.Cell{Look: view.Striped, Text: lettered("L", check+1), Says: "local parity"}
+	case l.local():
+		return view.Cell{Look: view.Striped, Text: lettered("G", check-l.LocalGroups+1), Says: "global parity"}
 	case l.Tolerates() <= 2:
 		return view.Cell{Look: view.Striped, Text: "PQ"[check : check+1], Says: "parity"}
 	default:

@@ -22,5 +22,8 @@ func (op *operation) damaged() {
 	if a.layout.Level != Level3 { // of which a read takes a sector of each disk
 		gone = gone.And(absent.Or(op.bad))
 	}
+	if a.layout.local() { // another group may still repair its own loss
+		gone = gone.And(a.layout.irreparable(absent.Or(op.bad)))
+	}
 	a.options.Damaged(op.stripe, op.from, int64(max(1, gone.Len()))*a.sector)
 }

@@ -43,6 +43,10 @@ type Layout struct {
 	Copies int64 // of a Level10 array; 0 is 2
 	Checks int64 // of a ReedSolomon array; 0 is 2
 	Sector int64 // by which Level3 interleaves, bytes; 0 is 512
+
+	// LocalGroups turns a ReedSolomon array into one with a local reconstruction
+	// code: so many of its Checks each cover one group of the data. 0 is none.
+	LocalGroups int64
 }
 
 // disksMin is how many disks make a level worth its name.
@@ -67,6 +71,10 @@ func (l Layout) Validate() error {
 		return fmt.Errorf("%d copies on %d disks: must be from 2 to the number of disks", l.Copies, l.Disks)
 	case l.Level == ReedSolomon && (l.Checks < 1 || l.Checks >= l.Disks):
 		return fmt.Errorf("%d parity chunks on %d disks: must be at least 1 and less than the number of disks", l.Checks, l.Disks)
+	case l.local() && l.Level != ReedSolomon:
+		return fmt.Errorf("%v has no local groups", l.Level)
+	case l.LocalGroups < 0 || l.LocalGroups > min(l.Checks, l.Data()):
+		return fmt.Errorf("%d local groups with %d data and %d parity chunks: each group needs one of each", l.LocalGroups, l.Data(), l.Checks)
 	case l.Sector < 1 || l.Chunk < l.Sector || l.Chunk%l.Sector != 0 || l.Rows < 1:
 		return fmt.Errorf("%d rows of chunks of %d bytes in sectors of %d", l.Rows, l.Chunk, l.Sector)
 	}
@@ -113,6 +121,9 @@ func (l Layout) Code() *erasure.Code {
 	case Level6:
 		return erasure.PQ(int(l.Data()))
 	case ReedSolomon:
+		if l.local() {
+			return l.localCode()
+		}
 		return erasure.ReedSolomon(int(l.Data()), int(l.Pieces()-l.Data()))
 	}
 	return erasure.New(int(l.Data()))
@@ -147,8 +158,13 @@ func (l Layout) Block() int64 {
 }
 
 // Tolerates returns how many disks may be lost, whichever they are. A
-// Level10 array may survive more, with luck.
-func (l Layout) Tolerates() int64 { return l.Pieces() - l.Data() }
+// Level10 array, or one with LocalGroups, may survive more, with luck.
+func (l Layout) Tolerates() int64 {
+	if l.local() {
+		return l.globalParities() + 1
+	}
+	return l.Pieces() - l.Data()
+}
 
 // Place returns where a piece of a stripe lies; data pieces come first. Parity
 // rotates as Linux md has it by default (left-symmetric): backwards from the
@@ -184,7 +200,7 @@ func (l Layout) At(disk, row int64) (stripe, piece int64, used bool) {
 }
 
 func (l Layout) rotates() bool {
-	return l.Level == Level5 || l.Level == Level6 || l.Level == ReedSolomon
+	return l.Level == Level5 || l.Level == Level6 || l.Level == ReedSolomon && !l.local()
 }
 
 // behindParity returns how many disks after P a piece comes: Q, then data.
@@ -193,8 +209,8 @@ func (l Layout) behindParity(piece int64) int64 {
 }
 
 // Groups returns the sets of disks that stripes are laid on, each once and in
-// order of piece. A loss of data is one of more disks of a group than it
-// tolerates.
+// order of piece. It takes more disks of a group than it tolerates to lose data.
+// These are not the LocalGroups, which divide a stripe.
 func (l Layout) Groups() [][]int64 {
 	l = l.orDefault()
 	period := int64(1)
@@ -213,8 +229,8 @@ func (l Layout) Groups() [][]int64 {
 
 // Unreadable returns how many bytes of data cannot be had from the stripes of a
 // group if each disk has only its first rows: all of them if it is whole, 0 if it
-// is missing. A stripe loses its missing data where more pieces are missing than
-// it has checks.
+// is missing. A stripe loses the missing data that its other pieces cannot
+// make up for.
 func (l Layout) Unreadable(group int64, rows []int64) (bytes int64) {
 	l = l.orDefault()
 	ends := []int64{l.Stripes()}
@@ -243,23 +259,19 @@ func (l Layout) Unreadable(group int64, rows []int64) (bytes int64) {
 }
 
 // missing returns how many data pieces of a stripe cannot be had.
-func (l Layout) missing(stripe int64, has []int64) (data int64) {
-	all := int64(0)
+func (l Layout) missing(stripe int64, has []int64) int64 {
+	var absent erasure.Set
 	for piece := range l.Pieces() {
-		if disk, _ := l.Place(stripe, piece); has[disk] <= stripe {
-			all++
-			if piece < l.Data() {
-				data++
-			}
+		disk, _ := l.Place(stripe, piece)
+		if has[disk] <= stripe {
+			absent.Add(int(piece))
 		}
 	}
-	switch {
-	case all <= l.Tolerates():
-		return 0
-	case l.Level == Level3:
+	lost := l.irreparable(absent).And(pieces(0, l.Data())).Len()
+	if lost > 0 && l.Level == Level3 {
 		return l.Data() // a read takes a sector of each disk
 	}
-	return data
+	return int64(lost)
 }
 
 func gcd(a, b int64) int64 {

@@ -33,6 +33,9 @@ func TestWhatIsWrittenIsRead(t *testing.T) {
 
 // lostBy tells by arithmetic alone whether dead disks take data along.
 func lostBy(l Layout, dead uint64) bool {
+	if l.LocalGroups > 0 {
+		return lostWithLocalGroups(l, dead)
+	}
 	for _, group := range l.Groups() {
 		n := int64(0)
 		for _, d := range group {
@@ -50,7 +53,7 @@ func lostBy(l Layout, dead uint64) bool {
 func TestEveryToleratedLossIsSurvivedAndEveryOtherSaid(t *testing.T) {
 	for _, a := range everyArray {
 		for dead := uint64(1); dead < 1<<a.disks; dead++ {
-			r := newRig(t, a.level, a.disks, Options{Layout: Layout{Rows: 5, Checks: a.checks}})
+			r := newRig(t, a.level, a.disks, Options{Layout: Layout{Rows: 5, Checks: a.checks, LocalGroups: a.groups}})
 			r.fill()
 			for i := range a.disks {
 				if dead>>i&1 != 0 {
@@ -303,7 +306,7 @@ func TestARebuildSharesTheDisks(t *testing.T) {
 func TestALongLife(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		a := everyArray[rapid.IntRange(2, len(everyArray)-1).Draw(rt, "array")]
-		r := newRig(t, a.level, a.disks, Options{Layout: Layout{Rows: 6, Checks: a.checks}, RebuildPercent: 50})
+		r := newRig(t, a.level, a.disks, Options{Layout: Layout{Rows: 6, Checks: a.checks, LocalGroups: a.groups}, RebuildPercent: 50})
 		r.stream = sim.NewKey(rapid.Uint64().Draw(rt, "seed"), 0, "life", 0).At(0, 0)
 		r.fill()
 		for range rapid.IntRange(1, 25).Draw(rt, "steps") {

@@ -97,7 +97,7 @@ func (a *Array) rebuildRow(w *work) {
 		return
 	}
 	if to := a.blankUntil(m.frontier, w.flaw/a.layout.Chunk); to > m.frontier {
-		a.rebuildBlank(w, stripe, to)
+		a.rebuildBlank(w, stripe, int(piece), to)
 		return
 	}
 	b := band{stripe, 0, a.layout.Chunk, 0, a.layout.Data() - 1}
@@ -105,7 +105,7 @@ func (a *Array) rebuildRow(w *work) {
 }
 
 // rebuildBlank goes on over blank rows, from a stripe up to a row.
-func (a *Array) rebuildBlank(w *work, stripe, to int64) {
+func (a *Array) rebuildBlank(w *work, stripe int64, piece int, to int64) {
 	reached := func(row int64) {
 		if a.advance(w, row) {
 			a.rebuildRow(w)
@@ -115,16 +115,31 @@ func (a *Array) rebuildBlank(w *work, stripe, to int64) {
 		reached(to)
 		return
 	}
-	places := make([]int64, a.layout.Pieces())
-	for piece := range places {
-		places[piece], _ = a.layout.Place(stripe, int64(piece))
+	var places []int64
+	for p := range a.busyWith(stripe, piece).All {
+		place, _ := a.layout.Place(stripe, int64(p))
+		places = append(places, place)
 	}
 	a.cross(a.members[w.place].frontier, to, places, reached)
 }
 
+// busyWith returns the pieces whose disks work while a piece of blank rows is rebuilt. Where
+// parity rotates, each disk has its turn within a few rows.
+func (a *Array) busyWith(stripe int64, piece int) erasure.Set {
+	if !a.layout.local() {
+		return a.all()
+	}
+	made := erasure.SetOf(piece)
+	repair, ok := a.code.Repair(made, a.all().Without(a.absent(stripe)))
+	if !ok {
+		return made
+	}
+	return made.Or(repair.Reads)
+}
+
 // drawFlaw draws where a rebuild meets its first read error from an offset on:
-// at the end of the disk if nowhere. For each byte that it makes, it reads as
-// many as a stripe has data pieces.
+// at the end of the disk if nowhere. For each byte that it makes, it reads at
+// most as many as a stripe has data pieces; spoil drops the errors of those not read.
 func (a *Array) drawFlaw(w *work, from int64) {
 	w.flaw = a.layout.Rows * a.layout.Chunk
 	if a.options.Unreadable > 0 {
@@ -143,9 +158,11 @@ func (a *Array) flawStream(w *work, purpose sim.Cause, offset int64) sim.Stream 
 func (op *operation) spoil(piece int, w *work) {
 	a := op.array
 	for w.flaw/a.layout.Chunk == a.members[w.place].frontier {
-		if needed, _, ok := op.plan(erasure.SetOf(piece)); ok {
-			s := a.flawStream(w, 1, w.flaw)
-			m, _, offset := op.place(slices.Collect(needed.All)[s.Below(uint64(needed.Len()))])
+		needed, _, _ := op.plan(erasure.SetOf(piece))
+		s := a.flawStream(w, 1, w.flaw)
+		nth := int(s.Below(uint64(a.layout.Data())))
+		if nth < needed.Len() {
+			m, _, offset := op.place(slices.Collect(needed.All)[nth])
 			m.disk.Inject(disk.BadSector{Offset: offset + w.flaw%a.layout.Chunk})
 			a.touch(op.stripe)
 		}

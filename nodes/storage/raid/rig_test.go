@@ -149,15 +149,17 @@ var everyArray = []struct {
 	level  Level
 	disks  int
 	checks int64 // of ReedSolomon; 0 is 2
+	groups int64
 }{
-	{Level0, 1, 0}, {Level0, 4, 0}, {Level1, 2, 0}, {Level1, 3, 0}, {Level3, 4, 0}, {Level4, 4, 0}, {Level5, 3, 0}, {Level5, 5, 0}, {Level6, 4, 0}, {Level6, 6, 0},
-	{Level10, 4, 0}, {Level10, 5, 0}, {ReedSolomon, 6, 0}, {ReedSolomon, 5, 3}, {ReedSolomon, 2, 1}, {ReedSolomon, 3, 2}, {ReedSolomon, 5, 4},
+	{Level0, 1, 0, 0}, {Level0, 4, 0, 0}, {Level1, 2, 0, 0}, {Level1, 3, 0, 0}, {Level3, 4, 0, 0}, {Level4, 4, 0, 0}, {Level5, 3, 0, 0}, {Level5, 5, 0, 0}, {Level6, 4, 0, 0}, {Level6, 6, 0, 0},
+	{Level10, 4, 0, 0}, {Level10, 5, 0, 0}, {ReedSolomon, 6, 0, 0}, {ReedSolomon, 5, 3, 0}, {ReedSolomon, 2, 1, 0}, {ReedSolomon, 3, 2, 0}, {ReedSolomon, 5, 4, 0},
+	{ReedSolomon, 7, 3, 2}, {ReedSolomon, 5, 2, 2},
 }
 
 func eachArray(t *testing.T, f func(t *testing.T, r *rig)) {
 	t.Helper()
 	for _, a := range everyArray {
-		o := Options{Layout: Layout{Checks: a.checks}}
+		o := Options{Layout: Layout{Checks: a.checks, LocalGroups: a.groups}}
 		t.Run(fmt.Sprintf("%v of %d with %d", a.level, a.disks, a.checks), func(t *testing.T) { f(t, newRig(t, a.level, a.disks, o)) })
 	}
 }

@@ -27,7 +27,7 @@ func (op *operation) write(offset int64, data []byte, done func(error)) {
 			finish(err)
 			return
 		}
-		op.store(op.covered().Or(op.checks()), finish)
+		op.store(op.covered().Or(op.affected()), finish)
 	})
 }
 
@@ -57,10 +57,23 @@ func (op *operation) prepare(fresh [][]byte, then func(error)) {
 	})
 }
 
+// affected returns the checks that depend on the covered data: all but the local
+// parities of other groups.
+func (op *operation) affected() (checks erasure.Set) {
+	for p := range op.checks().All {
+		for d := op.first; d <= op.last && !checks.Has(p); d++ {
+			if op.array.code.Coefficient(p, int(d)) != 0 {
+				checks.Add(p)
+			}
+		}
+	}
+	return checks
+}
+
 // changed returns what read-modify-write reads: the old data and the checks
 // that are there. Without any check there is nothing to change in it.
 func (op *operation) changed() erasure.Set {
-	checks := op.checks().Without(op.array.absent(op.stripe))
+	checks := op.affected().Without(op.array.absent(op.stripe))
 	if checks == (erasure.Set{}) {
 		return checks
 	}
