@@ -41,7 +41,7 @@ func (o *options) settings() protocol.Options {
 		s.Files, s.FileSize = 1, int64(len(s.Text))
 	}
 	if e := o.erasure; e != nil {
-		s.Erasure = protocol.Erasure{Data: e.data, Parity: e.parity, Write: cmp.Or(e.write, e.data), PerMillion: shared.Millionths(e.share)}
+		s.Erasure = protocol.Erasure{Data: e.data, Local: e.local, Parity: e.parity, Write: cmp.Or(e.write, e.data), Read: e.read, PerMillion: shared.Millionths(e.share)}
 	}
 	s.SafeMode = protocol.SafeMode{PerMillion: shared.Millionths(o.safeMode.threshold), Extension: o.safeMode.extension, Longest: o.safeMode.longest}
 	s.Failover.HealthInterval, s.Failover.HealthTimeout, s.Failover.NoEpochs = o.health.interval, o.health.timeout, !o.epochs
@@ -150,12 +150,19 @@ func (o *options) checkCodes() (string, error) {
 		return "minimum", fmt.Errorf("a write cannot require %d of %d %s", o.Minimum, o.Copies, words.Agree(o.Copies, "replica", "replicas"))
 	case o.erasure == nil:
 		return "", nil
-	case e.Data+e.Parity > 255:
-		return "erasure", fmt.Errorf("%d fragments per block are too many: at most 255", e.Data+e.Parity)
-	case e.Data+e.Parity > machines:
-		return "erasure", fmt.Errorf("%d + %d fragments of a block need %d DataNodes, but there %s", e.Data, e.Parity, e.Data+e.Parity, there(machines))
-	case e.Write < e.Data || e.Write > e.Data+e.Parity:
-		return "erasure.write", fmt.Errorf("a write must require from %d to %d fragments, not %d", e.Data, e.Data+e.Parity, e.Write)
+	}
+	fragments, sum := e.Data+e.Local+e.Parity, fmt.Sprintf("%d + %d", e.Data, e.Local+e.Parity)
+	switch {
+	case e.Local > e.Data:
+		return "erasure.local", fmt.Errorf("%d local groups need at least %[1]d data fragments, but there %s", e.Local, there(e.Data))
+	case fragments > 255:
+		return "erasure", fmt.Errorf("%d fragments per block are too many: at most 255", fragments)
+	case fragments > machines:
+		return "erasure", fmt.Errorf("%s fragments of a block need %d DataNodes, but there %s", sum, fragments, there(machines))
+	case e.Write < e.Data || e.Write > fragments:
+		return "erasure.write", fmt.Errorf("a write must require from %d to %d fragments, not %d", e.Data, fragments, e.Write)
+	case e.Read != 0 && (e.Read < e.Data || e.Read > fragments):
+		return "erasure.read", fmt.Errorf("a read must require from %d to %d fragments, not %d", e.Data, fragments, e.Read)
 	}
 	return "", nil
 }

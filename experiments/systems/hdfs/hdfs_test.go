@@ -154,6 +154,9 @@ func TestImpossibleSettings(t *testing.T) {
 		"transfer=0B/s":                          "above 0 B/s",
 		"files=200000000":                        "too many to simulate",
 		"size=30TB":                              "blocks is too large",
+		"erasure={data: 2, parity: 1, read: 4}":  "a read must require from 2 to 3 fragments",
+		"erasure={data: 1, parity: 1, local: 2}": "2 local groups need at least 2 data fragments",
+		"erasure={data: 2, parity: 1, local: 1}": "2 + 2 fragments of a block need 4 DataNodes",
 		"erasure={data: 2, parity: 1, write: 1}": "a write must require from 2 to 3 fragments",
 	} {
 		_, err := decode.File("fs.yaml", []byte(single), []string{"systems.fs." + setting}, systems.Builtin())

@@ -34,7 +34,8 @@ func audits() []*experiments.Measure {
 				"its disks, so its blocks are not lost: see `missing`. If the edit log is lost, all blocks are lost.",
 			func(a *account) int64 { return a.Lost + a.Gone }),
 		audit("missing", "blocks", "in the end SYSTEM was missing VALUE blocks", "blocks of SYSTEM that cannot be read", "unreadable blocks",
-			"How many blocks cannot be read at the end of the run. They are either lost, or their intact replicas are on failed disks or on DataNodes that are down.",
+			"How many blocks cannot be read at the end of the run. They are either lost, or their intact replicas are on failed disks or on DataNodes that are down. "+
+				"With `erasure.read`, a block also counts if fewer fragments than that are left.",
 			func(a *account) int64 { return a.Missing }),
 		audit("corrupt", "blocks", "in the end SYSTEM had VALUE blocks with a corrupt replica", "blocks of SYSTEM with a corrupt replica", "blocks with a corrupt replica",
 			"How many blocks have a corrupt replica at the end of the run, whether or not it has been "+

@@ -60,7 +60,7 @@ func (o *options) Params() []param.Param {
 		{Name: "minimum", Label: "minimum replicas", Value: param.Int(&o.Minimum, 1, 512), Default: "1", Idle: copied,
 			Doc: "how many replicas of a block must be stored for a write to succeed. Safe mode waits for the same number (dfs.namenode.replication.min)"},
 		{Name: "erasure", Label: "erasure code", Value: param.MaybeGroup(&o.erasure, ""),
-			Doc: "store files with Reed–Solomon erasure coding instead of replication. Each block " +
+			Doc: "store files with erasure coding instead of replication: Reed–Solomon, unless `local` is set. Each block " +
 				"becomes data and parity fragments on different DataNodes; default: no erasure coding"},
 		{Name: "placement", Label: "replica placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
 			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
@@ -132,18 +132,25 @@ func (o *options) nameNodeParams() []param.Param {
 }
 
 type erasure struct {
-	data, parity, write int64
+	data, local, parity int64
+	write, read         int64
 	share               float64
 }
 
 func (e *erasure) Params() []param.Param {
 	return []param.Param{
 		{Name: "data", Label: "data fragments", Value: param.Int(&e.data, 1, 254), Default: "6",
-			Doc: "number of data fragments per erasure-coded block. Any set of that many fragments is enough to read the block"},
+			Doc: "number of data fragments per erasure-coded block. Without `local`, any set of that many fragments is enough to decode the block"},
+		{Name: "local", Label: "local groups", Value: param.Int(&e.local, 0, 254),
+			Doc: "makes the code a local reconstruction code, as in Azure: the data fragments form this many groups, each with one more parity fragment. " +
+				"A single lost fragment is rebuilt from its group alone. {data: 12, local: 2, parity: 2} is LRC(12,2,2), with 16 fragments; default: no groups"},
 		{Name: "parity", Label: "parity fragments", Value: param.Int(&e.parity, 1, 254), Default: "3",
-			Doc: "number of parity fragments per erasure-coded block. The block survives the loss of that many fragments"},
+			Doc: "number of parity fragments that cover all data of a block. The block survives the loss of any that many fragments, or of one more with `local`"},
 		{Name: "write", Label: "fragments per write", Value: param.Int(&e.write, 1, 255),
-			Doc: "how many fragments of a block must be stored for a write to succeed, from `data` to `data` + `parity`; default: `data`, as in HDFS"},
+			Doc: "how many fragments of a block must be stored for a write to succeed, from `data` to all of them; default: `data`, as in HDFS"},
+		{Name: "read", Label: "fragments per read", Value: param.Int(&e.read, 1, 255),
+			Doc: "how many fragments of a block a client must fetch for a read to succeed, from `data` to all of them. With fewer, reads stop as they do " +
+				"below Ceph's min_size, but repairs go on; default: `data`, as in HDFS"},
 		{Name: "share", Label: "share of coded files", Value: param.Share(&e.share), Default: "100%",
 			Doc: "share of the files that are erasure-coded, spread evenly over the keys; the other files are replicated"},
 	}

@@ -22,7 +22,7 @@ systems:
   <PAIR>
   fs: {kind: hdfs, files: 8, size: <700B|1500B|3KiB>, block: 1KiB, disks: <1|2>, copies: <2|3|3|4>, placement: <two-racks|two-racks|spread>, fidelity: bytes,
     heartbeat: 1s, recheck: 1s, timeout: 2s, copy-timeout: 4s, scan: 20s, safe-mode: {extension: 2s, longest: 10s}
-    <|, stale: 3s><||, erasure: {data: 2, parity: 2, share: 50%}|, erasure: {data: 3, parity: 2, write: 4}><FAILOVER>}
+    <|, stale: 3s><||, erasure: {data: 2, parity: 2, share: 50%}|, erasure: {data: 3, parity: 2, write: 4}|, erasure: {data: 3, local: 2, parity: 1}|, erasure: {data: 2, parity: 2, read: 3}><FAILOVER>}
 load:
   users: {calls: fs, open: 2/s, asks: {read: 55%, write: 40%, delete: 5%}, keys: uniform(<2|5|8>), deadline: 6s, to: 60s}
   proof: {calls: fs, deadline: 1s, script: [PROOF]}

@@ -15,7 +15,7 @@ import (
 type Audit struct {
 	Blocks  int64
 	Lost    int64 // blocks of which no disks have enough good replicas
-	Missing int64 // the same of the working disks of machines that are up; it includes Lost
+	Missing int64 // blocks that cannot be read from the working disks of machines that are up; it includes Lost
 	Corrupt int64 // blocks that have a corrupt replica
 	Gone    int64 // blocks that were lost, and whose files were replaced or deleted afterwards
 	Thin    int64 // blocks that are not missing and have too few good replicas, for whatever reason
@@ -46,7 +46,7 @@ func (c *Cluster) Audit() (a Audit) {
 		if places[size] == nil {
 			places[size] = c.vacancies(size)
 		}
-		if a.Thin += one(s.count(f.serving) < s.width()); places[size].short(s, f.serving) {
+		if a.Thin += one(s.tally(f.serving).count < s.width()); places[size].short(s, f.serving) {
 			a.Short, a.Unnoticed = a.Short+1, a.Unnoticed+one(!places[size].short(s, f.believed))
 		}
 	}
@@ -97,7 +97,7 @@ func (v *vacancies) short(s *scheme, replicas []holding) bool {
 			}
 		}
 	}
-	return s.count(replicas) < min(s.width(), possible) || p.racksOf(holders) < p.racksWanted(s)
+	return s.tally(replicas).count < min(s.width(), possible) || p.racksOf(holders) < p.racksWanted(s)
 }
 
 func one(counts bool) int64 {
@@ -153,7 +153,7 @@ func (c *Cluster) examine(b block) (f finding) {
 		}
 	}
 	s := c.schemeOf(b.key)
-	f.lost, f.missing = s.count(good) < s.data, s.count(reachable) < s.data
+	f.lost, f.missing = !s.decodes(s.tally(good)), !s.serves(s.tally(reachable))
 	return f
 }
 

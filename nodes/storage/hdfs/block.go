@@ -15,13 +15,16 @@ type blockID uint64
 
 // scheme is how the blocks of a file are stored. Copies are a code with one piece.
 type scheme struct {
-	data, pieces int // of a block: those that suffice, and all
+	data, pieces int // of a block: those that hold its bytes, and all
+	groups       int // of a local code, each with one parity; 0: any data pieces suffice
 	copies       int // of each piece
 	needed       int // replicas, for a write
+	readMin      int // pieces that a client reads, even if fewer would do
 	blocks       int64
 	span         int64 // bytes of the file in a full block
 	full, last   int64 // bytes of a replica of such a block, and of the last of a file
 	code         *erasure.Code
+	verdicts     map[trial]bool
 }
 
 func (s *scheme) width() int { return s.pieces * s.copies }
@@ -49,7 +52,7 @@ func (o *Options) geometry() geometry {
 		g.copied = use(scheme{data: 1, pieces: 1, copies: int(o.Copies), needed: int(o.Minimum)})
 	}
 	if e := o.Erasure; g.codedShare > 0 {
-		g.coded = use(scheme{data: int(e.Data), pieces: int(e.Data + e.Parity), copies: 1, needed: int(e.Write)})
+		g.coded = use(scheme{data: int(e.Data), pieces: int(e.Data + e.Local + e.Parity), groups: int(e.Local), copies: 1, needed: int(e.Write), readMin: int(e.Read)})
 	}
 	return g
 }
@@ -135,52 +138,6 @@ func (g *geometry) content(b block, value ask.Value) []byte {
 		data = binary.LittleEndian.AppendUint64(data, draws.Uint64())
 	}
 	return data[:length]
-}
-
-func (s *scheme) erasure() *erasure.Code {
-	if s.code == nil {
-		s.code = erasure.ReedSolomon(s.data, s.pieces-s.data)
-	}
-	return s.code
-}
-
-// encode cuts the bytes of a block into pieces, and adds the parity.
-func (s *scheme) encode(data []byte) [][]byte {
-	pieces, size := make([][]byte, s.pieces), len(data)/s.data
-	for i := range pieces {
-		if i < s.data {
-			pieces[i] = data[i*size : (i+1)*size]
-		} else {
-			pieces[i] = make([]byte, size)
-		}
-	}
-	if s.pieces > 1 && size > 0 {
-		s.erasure().Encode(pieces)
-	}
-	return pieces
-}
-
-// decode returns the bytes of a block of which enough pieces are present.
-func (s *scheme) decode(pieces [][]byte, present erasure.Set) (data []byte) {
-	var lost erasure.Set
-	size := 0
-	for _, piece := range pieces {
-		size = max(size, len(piece))
-	}
-	for i := range s.data {
-		if !present.Has(i) && size > 0 {
-			lost.Add(i)
-			pieces[i] = make([]byte, size)
-		}
-	}
-	if lost.Len() > 0 {
-		repair, _ := s.erasure().Repair(lost, present)
-		repair.Apply(pieces)
-	}
-	for _, piece := range pieces[:s.data] {
-		data = append(data, piece...)
-	}
-	return data
 }
 
 // replica is one copy or piece of a block on a DataNode.

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"nines/nodes/storage/erasure"
 	"nines/sim"
 )
 
@@ -231,26 +230,11 @@ func (n *nameNode) classify(b block) (c replicaStates) {
 	return c
 }
 
-// count returns how many of some replicas count: all copies, but each piece once.
-func (s *scheme) count(lists ...[]holding) (count int) {
-	var pieces erasure.Set
-	for _, list := range lists {
-		for _, h := range list {
-			pieces.Add(int(h.piece))
-		}
-		count += len(list)
-	}
-	if s.pieces > 1 {
-		return pieces.Len()
-	}
-	return count
-}
-
 // staying counts the replicas that will be there.
-func (c replicaStates) staying() int { return c.scheme.count(c.live) }
+func (c replicaStates) staying() int { return c.scheme.tally(c.live).count }
 
-// readable counts the replicas that can be read.
-func (c replicaStates) readable() int { return c.scheme.count(c.live, c.leaving) }
+// readable sums up the replicas that can be read.
+func (c replicaStates) readable() tally { return c.scheme.tally(c.live, c.leaving) }
 
 func nodesOf(lists ...[]holding) (nodes []int) {
 	for _, list := range lists {

@@ -221,8 +221,19 @@ func (w *writing) holders() (all []int) {
 	return all
 }
 
+// underWay sums up the replicas that the lanes are writing.
+func (w *writing) underWay() (t tally) {
+	for _, l := range w.lanes {
+		if len(l.nodes) > 0 {
+			t.pieces.Add(int(l.piece))
+			t.count += len(l.nodes)
+		}
+	}
+	return t
+}
+
 func (w *writing) try() {
-	if len(w.holders()) < w.scheme.needed {
+	if !w.scheme.stores(w.underWay()) {
 		w.fail("too few DataNodes")
 		return
 	}

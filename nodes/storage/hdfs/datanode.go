@@ -286,13 +286,12 @@ func (d *dataNode) repair(o order) {
 		})
 		return
 	}
-	t.gather(located{o.block, o.sources}, func(data []byte, ok bool) {
+	t.regenerate(o, func(pieces [][]byte, ok bool) {
 		if !ok {
 			d.repaired(o.id)
 			return
 		}
 		var lanes []lane
-		pieces := d.schemeOf(o.key).encode(data)
 		for _, target := range o.targets {
 			lanes = append(lanes, lane{piece: target.piece, nodes: []int{target.node}, data: pieces[target.piece], left: d.replicaSize(o.block)})
 		}

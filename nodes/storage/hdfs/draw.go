@@ -116,7 +116,7 @@ func (c *Cluster) survey(b block) blockRow {
 		}
 	}
 	row.bad = append(row.bad, away...)
-	row.lost, row.missing = c.namespaceLost || s.count(row.good, away) < s.data, c.namespaceLost || s.count(row.good) < s.data
+	row.lost, row.missing = c.namespaceLost || !s.decodes(s.tally(row.good, away)), c.namespaceLost || !s.serves(s.tally(row.good))
 	return row
 }
 
@@ -179,7 +179,7 @@ func (c *Cluster) chooseRows(sample []blockRow, copies []copying, key uint64) (r
 		own = append(own, c.survey(b))
 	}
 	every := func(*blockRow) bool { return true }
-	short := func(r *blockRow) bool { return c.schemeOf(r.key).count(r.good) < c.schemeOf(r.key).width() }
+	short := func(r *blockRow) bool { return c.schemeOf(r.key).tally(r.good).count < c.schemeOf(r.key).width() }
 	take(3, sample, func(r *blockRow) bool { return r.lost })
 	take(3, sample, func(r *blockRow) bool { return r.missing })
 	take(len(rows)+2, copied, every)

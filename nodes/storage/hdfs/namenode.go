@@ -286,7 +286,8 @@ func (t *term) await(from nodes.Request, r request) {
 // sealed only when DataNodes have reported enough replicas with its stamp. The writer's word does
 // not count.
 func (t *term) trySeal(s seal) bool {
-	if t.classify(s.block).readable() < t.schemeOf(s.key).needed {
+	c := t.classify(s.block)
+	if !c.scheme.stores(c.readable()) {
 		return !s.alarm.IsSet()
 	}
 	if !s.alarm.Stop() {
@@ -323,7 +324,7 @@ func (t *term) locate(r request, count int64) response {
 	for index := r.index; index < min(r.index+cmp.Or(count, prefetch), s.blocks); index++ {
 		b, _ := t.names.describe(t.id(f.number, index))
 		c := t.classify(b)
-		if c.readable() < s.data && t.starting {
+		if !c.scheme.serves(c.readable()) && t.starting {
 			return response{refusal: inSafeMode}
 		}
 		answer.blocks = append(answer.blocks, located{b, t.rank(slices.Concat(c.live, c.leaving), s, r.from, &draws)})

@@ -120,17 +120,17 @@ func (t *term) review(id blockID) {
 }
 
 func (p *placer) urgency(c replicaStates) urgency {
-	s, staying := c.scheme, c.staying()
-	switch spare := staying - s.data; {
-	case c.readable() < s.data:
+	s, staying := c.scheme, c.scheme.tally(c.live)
+	switch {
+	case !s.decodes(c.readable()):
 		return missing
-	case staying >= s.width() && p.racksOf(nodesOf(c.live)) >= p.racksWanted(s):
+	case staying.count >= s.width() && p.racksOf(nodesOf(c.live)) >= p.racksWanted(s):
 		return healthy
-	case staying >= s.width():
+	case staying.count >= s.width():
 		return misplaced
-	case spare <= 0:
+	case !s.survives(staying, 1):
 		return lastCopy
-	case s.pieces == 1 && 3*staying < s.copies, s.pieces > 1 && 3*spare <= s.pieces-s.data:
+	case s.pieces == 1 && 3*staying.count < s.copies, s.pieces > 1 && !s.survives(staying, s.tolerance()/3+1):
 		return veryFew
 	}
 	return tooFew

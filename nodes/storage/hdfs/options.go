@@ -46,7 +46,9 @@ type Options struct {
 // Erasure says which files are erasure-coded, and how.
 type Erasure struct {
 	Data, Parity int64 // pieces of a block
+	Local        int64 // groups of the data pieces, each with a further parity of its own; 0: Reed–Solomon
 	Write        int64 // pieces that a write needs
+	Read         int64 // pieces that a client must read; 0: as many as decoding needs
 	PerMillion   int64 // of the files
 }
 

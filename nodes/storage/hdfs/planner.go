@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"nines/nodes/storage/erasure"
 	"nines/sim"
 )
 
@@ -88,11 +89,13 @@ func (p *Planner) Lacks(replicas []Replica) int { return p.Width - p.states(repl
 
 // Decodes tells whether the block can be computed from some replicas.
 func (p *Planner) Decodes(replicas []Replica) bool {
-	return p.states(replicas).readable() >= p.scheme.data
+	return p.scheme.decodes(p.states(replicas).readable())
 }
 
 // Serves tells whether a client can read the block from some replicas.
-func (p *Planner) Serves(replicas []Replica) bool { return p.Decodes(replicas) }
+func (p *Planner) Serves(replicas []Replica) bool {
+	return p.scheme.serves(p.states(replicas).readable())
+}
 
 // Queue returns the queue in which a block with some live replicas waits for repair, where 0 is
 // served first. A block does not wait if it is healthy, or beyond repair.
@@ -129,7 +132,11 @@ func (p *Planner) Order(live, pending []Replica, draws *sim.Stream) (targets []R
 	case moves || !p.Coded:
 		return targets, 1
 	}
-	return targets, p.scheme.data
+	var lost erasure.Set
+	for _, target := range targets {
+		lost.Add(int(target.Piece))
+	}
+	return targets, min(p.scheme.data, p.scheme.repairSources(lost, c.readable().pieces).Len())
 }
 
 // Surplus returns which of the live replicas the NameNode deletes next, or -1 if it keeps all. heard

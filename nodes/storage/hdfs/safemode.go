@@ -87,11 +87,12 @@ func (t *term) reported() bool {
 		if status != current {
 			continue
 		}
-		needed := t.copied.needed
-		if s := t.schemeOf(b.key); s.pieces > 1 {
-			needed = s.data
+		c := t.classify(b)
+		isSafe := c.scheme.stores
+		if c.scheme.pieces > 1 {
+			isSafe = c.scheme.decodes
 		}
-		if t.classify(b).readable() < needed {
+		if !isSafe(c.readable()) {
 			if allowed--; allowed < 0 {
 				return false
 			}

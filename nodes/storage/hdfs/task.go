@@ -113,9 +113,31 @@ func (t *task) pipeline(h hop, l *lane, disk int, done func(sound int)) {
 	})
 }
 
-// gather reads a block: one copy, or as many pieces as its code needs, at the same time. For a
-// replica that fails it takes the next.
+// gather reads a block for a client.
 func (t *task) gather(b located, done func(data []byte, ok bool)) {
+	s := t.schemeOf(b.key)
+	t.collect(b, s.dataPieces(), s.readMin, func(pieces [][]byte, ok bool) {
+		if ok {
+			done(slices.Concat(pieces[:s.data]...), true)
+		} else {
+			done(nil, false)
+		}
+	})
+}
+
+// regenerate computes lost pieces. It reads from the cheapest sources, unless one of them fails.
+func (t *task) regenerate(o order, done func(pieces [][]byte, ok bool)) {
+	lost, sources := piecesAt(o.targets), slices.Clone(o.sources)
+	cheapest := t.schemeOf(o.key).repairSources(lost, piecesAt(sources))
+	slices.SortStableFunc(sources, func(x, y location) int {
+		return compareBools(!cheapest.Has(int(x.piece)), !cheapest.Has(int(y.piece)))
+	})
+	t.collect(located{o.block, sources}, lost, 0, done)
+}
+
+// collect gets the wanted pieces of a block. It reads, at the same time, the first replicas from
+// which they follow, and at least so many. For a replica that fails it takes the next.
+func (t *task) collect(b located, wanted erasure.Set, least int, done func(pieces [][]byte, ok bool)) {
 	s := t.schemeOf(b.key)
 	queue := slices.Clone(b.locations)
 	slices.SortStableFunc(queue, func(x, y location) int {
@@ -123,10 +145,15 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 	})
 	pieces := make([][]byte, s.pieces)
 	var present, sought erasure.Set // sought includes present
+	suffice := func(have erasure.Set) bool { return have.Len() >= least && s.computes(wanted, have) }
+	helps := func(l location) bool {
+		onlyCountLacks := s.computes(wanted, sought)
+		return !sought.Has(int(l.piece)) && (onlyCountLacks || !s.computes(erasure.SetOf(int(l.piece)), sought))
+	}
 	var more func()
 	more = func() {
-		for sought.Len() < s.data {
-			i := slices.IndexFunc(queue, func(l location) bool { return !sought.Has(int(l.piece)) })
+		for !suffice(sought) {
+			i := slices.IndexFunc(queue, helps)
 			if i < 0 {
 				break
 			}
@@ -143,11 +170,14 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 				more()
 			})
 		}
-		if present.Len() == s.data {
-			done(s.decode(pieces, present), true)
-		} else if present == sought {
-			done(nil, false)
+		if present != sought {
+			return
 		}
+		ok := suffice(present)
+		if ok {
+			s.complete(pieces, wanted, present)
+		}
+		done(pieces, ok)
 	}
 	more()
 }
