@@ -202,7 +202,7 @@ func (o *options) checkSizes() (string, error) {
 // Advice warns of loads and faults that will not do what their author expects.
 func (o *options) Advice(s *experiments.Scenario) string {
 	name := s.NameOf(o)
-	var all []string
+	all := o.shortStripes()
 	for _, l := range loadsOf(s, name) {
 		reads, writes := asks(l, ask.Read), asks(l, ask.Write)
 		if share := shared.Beyond(l, o.settings().Files); reads && share > 0.01 && o.Files > 0 {
@@ -225,6 +225,23 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		}
 	}
 	return strings.Join(all[:min(3, len(all))], " Also, ")
+}
+
+// shortStripes warns if no block has all the fragments of the code, so that a study of that code
+// would measure another.
+func (o *options) shortStripes() []string {
+	if o.erasure == nil || o.erasure.share == 0 {
+		return nil
+	}
+	coded := o.settings()
+	coded.Erasure.PerMillion = 1e6
+	e := coded.Erasure
+	stored, fragments := int64(protocol.NewPlanner(coded, nil).Width), e.Data+e.Local+e.Parity
+	if stored == fragments {
+		return nil
+	}
+	return []string{fmt.Sprintf("a file is smaller than one stripe, so as in HDFS it has only %d of the code's %d fragments. "+
+		"For full stripes, use files of at least %d MiB.", stored, fragments, e.Data)}
 }
 
 // onlyDataNodes tells whether a target names DataNodes of a file system, and nobody else.

@@ -1,6 +1,7 @@
 package hdfs_test
 
 import (
+	"strings"
 	"testing"
 
 	"nines/experiments/scenariotest"
@@ -53,4 +54,40 @@ func TestAReadMinimum(t *testing.T) {
 	scenariotest.Expect(t, systems.Builtin(), oneStripe, "yield(users) = 100%; intact(fs); missing(fs) = 0", code, readers, "faults.f={kill: fs.datanode1, at: 1s}")
 	scenariotest.Expect(t, systems.Builtin(), oneStripe, "yield(users) = 0%; missing(fs) = 1; lost(fs) = 0", code, readers, two)
 	scenariotest.Expect(t, systems.Builtin(), oneStripe, "replicated(fs); missing(fs) = 0", code, "faults.f={amnesia: fs.datanode1+fs.datanode2, at: 1s, for: 1s}")
+}
+
+func TestFilesSmallerThanAStripe(t *testing.T) {
+	const code = "systems.fs={machines: 9, files: 200, size: 1MiB, erasure: {local: 0, parity: 3}}"
+	const users = "load.users={calls: fs, open: 1/s, reads: 50%, keys: uniform(200), from: 60s, to: 100s, deadline: 10s}"
+	const write = "load.users={calls: fs, script: [{at: 60s, write: 0}]}"
+	const three, four = "faults.f={kill: fs.datanode1+fs.datanode2+fs.datanode3, at: 1s}", "faults.g={kill: fs.datanode4, at: 1s}"
+	for _, c := range []struct {
+		name, expect string
+		settings     []string
+	}{
+		{"one cell is written four times", "transferred(cards) = 4", []string{write, "systems.fs.size=1MB"}},
+		{"three cells get three parities", "transferred(cards) = 6", []string{write, "systems.fs.size=3MB"}},
+		{"only the last block is short", "transferred(cards) = 13", []string{write, "systems.fs={size: 7MB, block: 1MB}"}},
+		// One of the 126 sets of four DataNodes has all fragments of a block.
+		{"few blocks are missing beyond the parity", "missing(fs) < 8", []string{three, four}},
+		{"but all full stripes are", "missing(fs) = 200", []string{three, four, "systems.fs.size=6MiB"}},
+		{"six DataNodes take writes", "yield(users) = 100%; intact(fs); replicated(fs)", []string{users, three, "systems.fs={files: 20, size: 2500kB}", "measure.to=15m"}},
+		{"five do not, although four would hold the file", "yield(users) = 0%", []string{write, three, four}},
+		{"empty fragments count as read", "missing(fs) = 0", []string{"systems.fs.erasure.read=8", "faults.f={kill: fs.datanode1, at: 199s}"}},
+		{"and the others do not", "missing(fs) > 0", []string{"systems.fs.erasure.read=9", "faults.f={kill: fs.datanode1, at: 199s}"}},
+		{"a local code has no empty group", "transferred(cards) = 4", []string{write, "systems.fs={machines: 10, size: 1MB, erasure: {local: 2, parity: 2}}"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			scenariotest.Expect(t, systems.Builtin(), oneStripe, c.expect, append([]string{code}, c.settings...)...)
+		})
+	}
+}
+
+func TestShortStripesAreWarnedOf(t *testing.T) {
+	for size, want := range map[string]bool{"5MiB": true, "6MB": false, "769MiB": false} {
+		warnings := strings.Join(scenariotest.Decode(t, systems.Builtin(), oneStripe, "systems.fs.size="+size).Warnings, " ")
+		if strings.Contains(warnings, "only 9 of the code's 10 fragments") != want {
+			t.Errorf("%s: got the warnings %q", size, warnings)
+		}
+	}
 }

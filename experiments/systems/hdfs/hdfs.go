@@ -96,6 +96,8 @@ func differences() []experiments.Difference {
 			"it. HDFS's block scanner reads slowly and continuously. In the model it checks all replicas at once, and uses no bandwidth.",
 		"After a failover, HDFS deletes excess replicas only after the next full block reports, up to 6 hours later. In the model the NameNode " +
 			"requests these reports immediately. HDFS never overwrites a corrupt replica; the model does if no other DataNode is available.",
+		"In HDFS the data fragments of a block differ in length by up to one cell of 1 MiB, and the parity is as long as the longest. In the model all " +
+			"fragments of a block have the mean length of its data fragments. If `block` is below 1 MiB, which HDFS refuses, it is also the cell size.",
 		"HDFS has a balancer, maintenance states, observer NameNodes and federation. None of these is " +
 			"modelled. A new disk fills only with new blocks, as it does without the balancer.",
 	} {

@@ -40,7 +40,7 @@ measure: {to: 30m, report: [lost(fs), count(datanode-dead), replicated(fs)]}
 }
 
 func TestBehaviour(t *testing.T) {
-	const coded = "systems.fs={machines: 6, erasure: {data: 4, parity: 2}}"
+	const coded = "systems.fs={machines: 6, block: 256B, erasure: {data: 4, parity: 2}}"
 	const users = "load.users={calls: fs, open: 2/s, reads: 50%, keys: uniform(4), from: 5s, to: 30s}"
 	for _, c := range []struct {
 		name, scenario, expect string
@@ -90,7 +90,7 @@ func TestMeasuresAreNotFooled(t *testing.T) {
 		{"and counts the bytes that are not simulated", single, "yield(users) = 50%",
 			[]string{"systems.fs={files: 0, size: 1MB}", "faults.f={full-disk: fs.datanode, after: 1500kB, at: 0s}", "load.users={calls: fs, script: [{at: 1s, write: 0}, {at: 9s, write: 1}]}"}},
 		{"a piece on a dead disk is not in the way", single, "replicated(fs)",
-			[]string{"systems.fs={machines: 6, disks: 2, erasure: {data: 4, parity: 2}}", "faults.f={dead-disk: fs.disk1+fs.disk3, at: 1s}"}},
+			[]string{"systems.fs={machines: 6, disks: 2, block: 256B, erasure: {data: 4, parity: 2}}", "faults.f={dead-disk: fs.disk1+fs.disk3, at: 1s}"}},
 		{"a standby has left safe mode long before it takes over", pair, "count(safe-mode) = 0; count(activation) = 1",
 			[]string{"systems.fs={files: 20, copies: 1, fencing: ask}", "measure.to=100s", "faults.a={kill: fs.namenode2, at: 1s, for: 5s}", "faults.b={amnesia: fs.datanode1, at: 70s, for: 1s}", "faults.c={kill: fs.namenode1, at: 80s}"}},
 		{"a client reads the copy on its machine", single, "transferred(cards) = 0; yield(users) = 100%",

@@ -61,7 +61,8 @@ func (o *options) Params() []param.Param {
 			Doc: "how many replicas of a block must be stored for a write to succeed. Safe mode waits for the same number (dfs.namenode.replication.min)"},
 		{Name: "erasure", Label: "erasure code", Value: param.MaybeGroup(&o.erasure, ""),
 			Doc: "store files with erasure coding instead of replication: Reed–Solomon, unless `local` is set. Each block " +
-				"becomes data and parity fragments on different DataNodes; default: no erasure coding"},
+				"becomes data and parity fragments on different DataNodes. As in HDFS, a block has at most one data fragment " +
+				"for each MiB or part of one, so a small file has fewer, but all its parity; default: no erasure coding"},
 		{Name: "placement", Label: "replica placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
 			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
 				"as many racks as possible; `random`: ignoring racks. Erasure-coded fragments use `spread` unless this is `random`. Zones are ignored"},

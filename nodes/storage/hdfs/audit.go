@@ -38,7 +38,7 @@ func (c *Cluster) Audit() (a Audit) {
 	a.Blocks = c.truth.blocks
 	places := make(map[int64]*vacancies)
 	for b := range c.suspects() {
-		f, s, size := c.examine(b), c.schemeOf(b.key), c.replicaSize(b)
+		f, s, size := c.examine(b), c.schemeOfBlock(b), c.replicaSize(b)
 		a.Lost, a.Missing, a.Corrupt = a.Lost+one(f.lost), a.Missing+one(f.missing), a.Corrupt+one(f.corrupt)
 		if f.missing {
 			continue
@@ -152,7 +152,7 @@ func (c *Cluster) examine(b block) (f finding) {
 			f.serving = append(f.serving, h)
 		}
 	}
-	s := c.schemeOf(b.key)
+	s := c.schemeOfBlock(b)
 	f.lost, f.missing = !s.decodes(s.tally(good)), !s.serves(s.tally(reachable))
 	return f
 }

@@ -25,9 +25,41 @@ type scheme struct {
 	full, last   int64 // bytes of a replica of such a block, and of the last of a file
 	code         *erasure.Code
 	verdicts     map[trial]bool
+
+	tail    *scheme // of the last block of a file, if that is shorter than a stripe
+	writers int     // of a tail: the DataNodes that must be there for a write, although it uses fewer
 }
 
+// cellSize is how many bytes Hadoop gives to one data piece before it turns to the next.
+const cellSize = 1 << 20
+
 func (s *scheme) width() int { return s.pieces * s.copies }
+
+// at returns the scheme of one block of a file.
+func (s *scheme) at(index int64) *scheme {
+	if s.tail != nil && index == s.blocks-1 {
+		return s.tail
+	}
+	return s
+}
+
+// replicas returns how many a file has.
+func (s *scheme) replicas() int64 {
+	return (s.blocks-1)*int64(s.width()) + int64(s.at(s.blocks-1).width())
+}
+
+// shortened returns the scheme of a block with fewer cells than a stripe. It stores one data piece
+// for each cell, and the parity. The pieces that it lacks are known to be empty, so they count as
+// read and written. The writer cannot know the length in advance, and asks for a full stripe.
+func (s scheme) shortened(cells int) *scheme {
+	groups := min(s.groups, cells)
+	empty := s.data - cells + s.groups - groups
+	s.data, s.groups, s.pieces = cells, groups, s.pieces-empty
+	s.writers, s.needed, s.readMin = s.needed, s.needed-empty, s.readMin-empty
+	return &s
+}
+
+func divideUp(a, b int64) int64 { return (a + b - 1) / b }
 
 // geometry says how files are cut.
 type geometry struct {
@@ -43,9 +75,14 @@ func (o *Options) geometry() geometry {
 	g := geometry{codedShare: uint64(o.Erasure.PerMillion), size: o.FileSize, carried: o.Carried, text: o.Text}
 	use := func(s scheme) scheme {
 		s.span = o.BlockSize * int64(s.data)
-		s.blocks = (o.FileSize + s.span - 1) / s.span
-		s.full, s.last = o.BlockSize, (o.FileSize-(s.blocks-1)*s.span+int64(s.data)-1)/int64(s.data)
-		g.blocks, g.stride = max(g.blocks, uint64(s.blocks)), max(g.stride, s.blocks*int64(s.width()))
+		s.blocks = divideUp(o.FileSize, s.span)
+		rest := o.FileSize - (s.blocks-1)*s.span
+		cells := min(int64(s.data), max(1, divideUp(rest, min(cellSize, o.BlockSize))))
+		s.full, s.last = o.BlockSize, divideUp(rest, cells)
+		if cells < int64(s.data) {
+			s.tail = s.shortened(int(cells))
+		}
+		g.blocks, g.stride = max(g.blocks, uint64(s.blocks)), max(g.stride, s.replicas())
 		return s
 	}
 	if g.codedShare < million {
@@ -63,8 +100,13 @@ func (o *Options) Size() (blocks, replicas int64, stored float64, memory int64) 
 	g := o.geometry()
 	coded := int64(g.codedAmong(uint64(o.Files)))
 	add := func(s *scheme, files int64) {
-		blocks, replicas = blocks+files*s.blocks, replicas+files*s.blocks*int64(s.width())
-		stored += float64(float64(files*int64(s.width())) * float64(o.FileSize/int64(max(1, s.data))))
+		if files == 0 {
+			return
+		}
+		blocks, replicas = blocks+files*s.blocks, replicas+files*s.replicas()
+		ofFullBlocks := float64(float64((s.blocks-1)*int64(s.width())) * float64(s.full))
+		ofLast := float64(float64(s.at(s.blocks-1).width()) * float64(s.last))
+		stored += float64(float64(files) * (ofFullBlocks + ofLast))
 	}
 	add(&g.copied, o.Files-coded)
 	add(&g.coded, coded)
@@ -78,6 +120,7 @@ func (g *geometry) codedAmong(keys uint64) uint64 {
 	return coded
 }
 
+// schemeOf returns the scheme of a file. Its last block may have another; see schemeOfBlock.
 func (g *geometry) schemeOf(key uint64) *scheme {
 	if g.codedShare == 0 || g.codedShare < million && g.codedAmong(key+1) == g.codedAmong(key) {
 		return &g.copied
@@ -98,6 +141,11 @@ type block struct {
 	id    blockID
 	key   uint64 // of its file
 	stamp uint32
+}
+
+func (g *geometry) schemeOfBlock(b block) *scheme {
+	_, index := g.split(b.id)
+	return g.schemeOf(b.key).at(index)
 }
 
 // length returns how many bytes of its file a block has.
@@ -124,7 +172,7 @@ func (s *scheme) replicaSize(index int64) int64 {
 // the write, so whoever judges a read knows what it must return.
 func (g *geometry) content(b block, value ask.Value) []byte {
 	_, index := g.split(b.id)
-	length := min(g.carried, g.replicaSize(b)) * int64(g.schemeOf(b.key).data)
+	length := min(g.carried, g.replicaSize(b)) * int64(g.schemeOfBlock(b).data)
 	if length == 0 {
 		return nil
 	}

@@ -213,7 +213,7 @@ type replicaStates struct {
 }
 
 func (n *nameNode) classify(b block) (c replicaStates) {
-	c.scheme = n.schemeOf(b.key)
+	c.scheme = n.schemeOfBlock(b)
 	for _, h := range n.replicas(b.id) {
 		p := &n.peers[h.node]
 		switch _, invalidated := p.invalidated[b.id]; {

@@ -196,7 +196,7 @@ func (o *operation) write(index int64, r response) {
 		o.done(ask.Answer{Outcome: ask.OK})
 		return
 	}
-	w := &writing{operation: o, block: block{id: o.id(o.number, index), key: o.asked.Key}, index: index, scheme: o.schemeOf(o.asked.Key)}
+	w := &writing{operation: o, block: block{id: o.id(o.number, index), key: o.asked.Key}, index: index, scheme: o.schemeOf(o.asked.Key).at(index)}
 	for i, data := range w.scheme.encode(o.content(w.block, o.asked.Arg)) {
 		w.lanes = append(w.lanes, lane{piece: uint8(i), data: data})
 	}

@@ -11,6 +11,9 @@
 // where they are, from what the DataNodes report. When a block has too few replicas, it orders
 // a DataNode to make more, the most endangered blocks first.
 //
+// A stripe is filled in cells of 1 MiB. A block with fewer cells than the code has data pieces
+// stores only that many, and all the parity.
+//
 // A write creates a file and renames it to its key when the last block is stored, so each key
 // is a register.
 //

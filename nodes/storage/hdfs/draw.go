@@ -93,7 +93,7 @@ type blockRow struct {
 
 // survey is a cheaper examine, which also keeps the replicas that are of no use.
 func (c *Cluster) survey(b block) blockRow {
-	s := c.schemeOf(b.key)
+	s := c.schemeOfBlock(b)
 	row, holders := blockRow{block: b, good: make([]holding, 0, s.width())}, append(make([]int, 0, 16), c.changedHolders[b.id]...)
 	for _, node := range c.holders(b.id) {
 		if !slices.Contains(holders, int(node)) {
@@ -179,7 +179,9 @@ func (c *Cluster) chooseRows(sample []blockRow, copies []copying, key uint64) (r
 		own = append(own, c.survey(b))
 	}
 	every := func(*blockRow) bool { return true }
-	short := func(r *blockRow) bool { return c.schemeOf(r.key).tally(r.good).count < c.schemeOf(r.key).width() }
+	short := func(r *blockRow) bool {
+		return c.schemeOfBlock(r.block).tally(r.good).count < c.schemeOfBlock(r.block).width()
+	}
 	take(3, sample, func(r *blockRow) bool { return r.lost })
 	take(3, sample, func(r *blockRow) bool { return r.missing })
 	take(len(rows)+2, copied, every)
@@ -214,7 +216,7 @@ type placed struct {
 // cells returns the replicas of a block. An erased one is shown until another has replaced it and
 // its machine is back.
 func (c *Cluster) cells(r *blockRow, copies []copying) (cells []placed) {
-	s := c.schemeOf(r.key)
+	s := c.schemeOfBlock(r.block)
 	have := make([]int, s.pieces)
 	put := func(node int, piece uint8, look view.Look, says string) bool {
 		if slices.ContainsFunc(cells, func(p placed) bool { return p.node == node }) {

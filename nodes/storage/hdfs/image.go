@@ -19,19 +19,19 @@ func (c *Cluster) layOut(key sim.Key) {
 	w := placementRequest{fresh: true}
 	for file := range uint64(c.options.Files) {
 		s, slots := c.schemeOf(file), c.image[int64(file)*c.stride:][:c.stride]
-		w.scheme, w.draws = s, key.At(0, file)
+		w.draws = key.At(0, file)
 		for index := range s.blocks {
-			size := s.replicaSize(index)
-			w.size = size
-			if chosen = p.choose(&w, chosen[:0], s.width()); len(chosen) < s.width() {
+			size, width := s.replicaSize(index), s.at(index).width()
+			w.scheme, w.size = s.at(index), size
+			if chosen = p.choose(&w, chosen[:0], width); len(chosen) < width {
 				w.size = -unlimited // the last gaps are too small: the image overfills a little
-				chosen = p.choose(&w, chosen, s.width()-len(chosen))
+				chosen = p.choose(&w, chosen, width-len(chosen))
 			}
 			for i, node := range chosen {
 				slots[i] = uint16(node)
 				p.nodes[node].free -= size
 			}
-			if slots = slots[s.width():]; c.carried > 0 {
+			if slots = slots[width:]; c.carried > 0 {
 				c.preload(block{id: c.id(file, index), key: file}, chosen)
 			}
 		}
@@ -50,7 +50,7 @@ func (c *Cluster) layOut(key sim.Key) {
 
 // preload puts the real bytes of a block on the disks.
 func (c *Cluster) preload(b block, holders []int) {
-	s := c.schemeOf(b.key)
+	s := c.schemeOfBlock(b)
 	pieces := s.encode(c.content(b, 0))
 	for i, node := range holders {
 		store, data := &c.stores[node], pieces[i/s.copies]
@@ -66,8 +66,8 @@ func (c *Cluster) holders(id blockID) []uint16 {
 	if file >= uint64(c.options.Files) || index >= c.schemeOf(file).blocks {
 		return nil
 	}
-	width := int64(c.schemeOf(file).width())
-	return c.image[int64(file)*c.stride+index*width:][:width]
+	s := c.schemeOf(file)
+	return c.image[int64(file)*c.stride+index*int64(s.width()):][:s.at(index).width()]
 }
 
 // original returns the replica that the holder of a place had at first.

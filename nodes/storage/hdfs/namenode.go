@@ -249,7 +249,7 @@ func (t *term) place(r request) response {
 		return response{refusal: "lease expired"}
 	}
 	f.touched = t.env.Monotonic()
-	s, size := t.schemeOf(r.key), t.replicaSize(block{id: t.id(r.number, r.index), key: r.key})
+	s, size := t.schemeOf(r.key).at(r.index), t.replicaSize(block{id: t.id(r.number, r.index), key: r.key})
 	targets := t.pipeline(r, s, size)
 	for _, node := range targets {
 		t.placer.nodes[node].free -= size
@@ -264,7 +264,11 @@ func (t *term) pipeline(r request, s *scheme, size int64) []int {
 	if own := r.from.node; len(chosen) == 0 && own >= 0 && t.placer.fits(&w, nil, own, 1) {
 		chosen = append(chosen, own)
 	}
-	return t.placer.choose(&w, chosen, s.width()-len(chosen))[len(r.kept):]
+	chosen = t.placer.choose(&w, chosen, max(s.width(), s.writers)-len(chosen))
+	if len(chosen) < s.writers {
+		return nil
+	}
+	return chosen[len(r.kept):min(len(chosen), s.width())]
 }
 
 // seal is a request to seal a block, which waits until enough replicas are reported.
@@ -327,7 +331,7 @@ func (t *term) locate(r request, count int64) response {
 		if !c.scheme.serves(c.readable()) && t.starting {
 			return response{refusal: inSafeMode}
 		}
-		answer.blocks = append(answer.blocks, located{b, t.rank(slices.Concat(c.live, c.leaving), s, r.from, &draws)})
+		answer.blocks = append(answer.blocks, located{b, t.rank(slices.Concat(c.live, c.leaving), c.scheme, r.from, &draws)})
 	}
 	return answer
 }

@@ -22,7 +22,7 @@ type Planner struct {
 type BlockShape struct {
 	Coded        bool
 	Width, Data  int   // its replicas or fragments, and how many hold all its bytes
-	Needed       int   // replicas, for a write
+	Needed       int   // DataNodes, for a write; a block shorter than a stripe needs those of a full one
 	Bytes        int64 // of its file
 	ReplicaBytes int64
 	Blocks       int64 // of all files
@@ -43,7 +43,7 @@ func NewPlanner(o Options, racks []int) *Planner {
 	// cluster's size.
 	const tries = 256
 	g := o.geometry()
-	p := &Planner{scheme: g.schemeOf(0), placer: placer{rule: o.Placement, tries: tries}}
+	p := &Planner{scheme: g.schemeOfBlock(block{}), placer: placer{rule: o.Placement, tries: tries}}
 	for rack, size := range racks {
 		first := len(p.placer.nodes)
 		p.placer.racks = append(p.placer.racks, span{first, first + size})
@@ -52,7 +52,7 @@ func NewPlanner(o Options, racks []int) *Planner {
 	p.placer.count()
 	blocks, _, _, _ := o.Size()
 	p.BlockShape = BlockShape{
-		Coded: p.scheme.pieces > 1, Width: p.scheme.width(), Data: p.scheme.data, Needed: p.scheme.needed,
+		Coded: p.scheme.pieces > 1, Width: p.scheme.width(), Data: p.scheme.data, Needed: max(p.scheme.needed, p.scheme.writers),
 		Bytes: g.length(block{}), ReplicaBytes: g.replicaSize(block{}), Blocks: blocks,
 		DeadAfter: o.deadAfter(), SearchEvery: o.scanEvery(),
 	}

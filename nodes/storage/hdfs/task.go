@@ -115,7 +115,7 @@ func (t *task) pipeline(h hop, l *lane, disk int, done func(sound int)) {
 
 // gather reads a block for a client.
 func (t *task) gather(b located, done func(data []byte, ok bool)) {
-	s := t.schemeOf(b.key)
+	s := t.schemeOfBlock(b.block)
 	t.collect(b, s.dataPieces(), s.readMin, func(pieces [][]byte, ok bool) {
 		if ok {
 			done(slices.Concat(pieces[:s.data]...), true)
@@ -128,7 +128,7 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 // regenerate computes lost pieces. It reads from the cheapest sources, unless one of them fails.
 func (t *task) regenerate(o order, done func(pieces [][]byte, ok bool)) {
 	lost, sources := piecesAt(o.targets), slices.Clone(o.sources)
-	cheapest := t.schemeOf(o.key).repairSources(lost, piecesAt(sources))
+	cheapest := t.schemeOfBlock(o.block).repairSources(lost, piecesAt(sources))
 	slices.SortStableFunc(sources, func(x, y location) int {
 		return compareBools(!cheapest.Has(int(x.piece)), !cheapest.Has(int(y.piece)))
 	})
@@ -138,7 +138,7 @@ func (t *task) regenerate(o order, done func(pieces [][]byte, ok bool)) {
 // collect gets the wanted pieces of a block. It reads, at the same time, the first replicas from
 // which they follow, and at least so many. For a replica that fails it takes the next.
 func (t *task) collect(b located, wanted erasure.Set, least int, done func(pieces [][]byte, ok bool)) {
-	s := t.schemeOf(b.key)
+	s := t.schemeOfBlock(b.block)
 	queue := slices.Clone(b.locations)
 	slices.SortStableFunc(queue, func(x, y location) int {
 		return compareBools(slices.Contains(t.failed, x.node), slices.Contains(t.failed, y.node))

@@ -2,7 +2,7 @@
 # RS(6,3) survives a rack only if there are three. A write needs 6 DataNodes.
 sites: {rack: {racks: 3, machines: 3}}
 systems:
-  fs: {kind: hdfs, erasure: {data: 6, parity: 3}, files: 20, size: 6KiB, stale: 10s, recheck: 10s}
+  fs: {kind: hdfs, erasure: {data: 6, parity: 3}, files: 20, size: 6MiB, stale: 10s, recheck: 10s}
 load:
   writers: {calls: fs, open: 6/m, reads: 0%, keys: uniform(20), deadline: 30s, from: 90s}
 faults:
