@@ -63,9 +63,10 @@ func (o *options) Params() []param.Param {
 			Doc: "store files with erasure coding instead of replication: Reed–Solomon, unless `local` is set. Each block " +
 				"becomes data and parity fragments on different DataNodes. As in HDFS, a block has at most one data fragment " +
 				"for each MiB or part of one, so a small file has fewer, but all its parity; default: no erasure coding"},
-		{Name: "placement", Label: "replica placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random", protocol.TwoRacks, protocol.Spread, protocol.Random), Default: "two-racks",
+		{Name: "placement", Label: "replica placement", Value: param.Choice(&o.Options.Placement, "two-racks spread random copysets", protocol.TwoRacks, protocol.Spread, protocol.Random, protocol.Copysets), Default: "two-racks",
 			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
-				"as many racks as possible; `random`: ignoring racks. Erasure-coded fragments use `spread` unless this is `random`. Zones are ignored"},
+				"as many racks as possible; `random`: ignoring racks; `copysets`: like `spread`, but within fixed groups of as many DataNodes as a block has replicas " +
+				"(Cidon et al., 2013), so that losses are rarer but larger, and repairs slower. For erasure-coded fragments, `two-racks` means `spread`. Zones are ignored"},
 		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters", automatic, realBytes, counters), Default: "auto",
 			Doc: "how much detail is simulated. `bytes`: replicas hold real data and checksums on simulated disks. If a replica exceeds 64 KiB, " +
 				"or all replicas together exceed 64 MiB, only the first 512 bytes of each are stored. `counters`: replicas hold no data, so faults that " +

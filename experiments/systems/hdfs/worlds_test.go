@@ -20,7 +20,7 @@ sites: {rack: {racks: <2|3|3|4>, machines: <3|3|4>}}
 links: {default: "lognormal(1ms, 0.8)", card: <40kB/s|1MB/s>, uplink: <60kB/s|1MB/s>}
 systems:
   <PAIR>
-  fs: {kind: hdfs, files: 8, size: <700B|1500B|3KiB>, block: 1KiB, disks: <1|2>, copies: <2|3|3|4>, placement: <two-racks|two-racks|spread>, fidelity: bytes,
+  fs: {kind: hdfs, files: 8, size: <700B|1500B|3KiB>, block: 1KiB, disks: <1|2>, copies: <2|3|3|4>, placement: <two-racks|two-racks|spread|copysets>, fidelity: bytes,
     heartbeat: 1s, recheck: 1s, timeout: 2s, copy-timeout: 4s, scan: 20s, safe-mode: {extension: 2s, longest: 10s}
     <|, stale: 3s><||, erasure: {data: 2, parity: 2, share: 50%}|, erasure: {data: 3, parity: 2, write: 4}|, erasure: {data: 3, local: 2, parity: 1}|, erasure: {data: 2, parity: 2, read: 3}><FAILOVER>}
 load:

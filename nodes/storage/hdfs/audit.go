@@ -68,7 +68,7 @@ type vacancies struct {
 }
 
 func (c *Cluster) vacancies(size int64) *vacancies {
-	v := &vacancies{placer: c.newPlacer(), byRack: make([]int, len(c.racks))}
+	v := &vacancies{placer: newPlacer(c.options.Placement, c.racks), byRack: make([]int, len(c.racks))}
 	for i := range v.nodes {
 		s := &c.stores[i]
 		for disk := range s.volumes {

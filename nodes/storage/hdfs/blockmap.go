@@ -47,7 +47,7 @@ type holding struct {
 
 // newBlockMap returns one that knows all DataNodes, or none.
 func (c *Cluster) newBlockMap(running bool) blockMap {
-	m := blockMap{peers: make([]peer, len(c.stores)), placer: c.newPlacer(), differences: make(map[blockID][]holding), moved: c.marks()}
+	m := blockMap{peers: make([]peer, len(c.stores)), placer: newPlacer(c.options.Placement, c.racks), differences: make(map[blockID][]holding), moved: c.marks()}
 	for i := 0; running && i < len(m.peers); i++ {
 		m.peers[i].live, m.peers[i].original, m.placer.nodes[i].free = true, c.allDisks(), c.stores[i].free()
 	}

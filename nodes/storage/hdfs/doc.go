@@ -34,6 +34,7 @@
 //   - replica: a copy of a block, or one piece of an erasure-coded block
 //   - local code: one whose data pieces form groups, each with a parity of its own, so that a
 //     single lost piece is computed from its group alone
+//   - copyset: a group of DataNodes that hold all replicas of the same blocks
 //   - generation stamp: a number that grows when a write pipeline is rebuilt; a replica with
 //     an older one may be incomplete
 //   - edit: a change of the namespace, numbered by its txid
@@ -47,5 +48,7 @@
 // K. Shvachko, H. Kuang, S. Radia and R. Chansler, The Hadoop Distributed File System (MSST
 // 2010). The rules and defaults are those of Hadoop 3.3.1: BlockManager, DataStreamer, the
 // quorum journal manager and ZKFailoverController. Local codes, which Hadoop lacks, follow
-// C. Huang et al., Erasure Coding in Windows Azure Storage (ATC 2012).
+// C. Huang et al., Erasure Coding in Windows Azure Storage (ATC 2012). Copysets follow A. Cidon et
+// al., Copysets: Reducing the Frequency of Data Loss in Cloud Storage (ATC 2013), with one
+// permutation.
 package hdfs

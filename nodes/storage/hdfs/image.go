@@ -10,7 +10,7 @@ import (
 // layOut places the first files by the rule that a NameNode uses.
 func (c *Cluster) layOut(key sim.Key) {
 	c.image = make([]uint16, c.options.Files*c.stride)
-	p, nobody := c.newPlacer(), uint16(len(c.stores))
+	p, nobody := newPlacer(c.options.Placement, c.racks), uint16(len(c.stores))
 	for i := range p.nodes {
 		p.nodes[i].open, p.nodes[i].free = true, c.stores[i].free()
 	}

@@ -202,8 +202,9 @@ func (t *term) prune(c replicaStates, enough bool) {
 func (c replicaStates) kept() int { return min(c.staying(), c.scheme.width()) }
 
 // surplus chooses which replica goes, among those whose piece is there twice. The last one of a
-// rack stays, unless the block has more racks than its rule asks for. Then a silent DataNode goes
-// first, and then the fullest. As in Hadoop, the balance over the racks plays no part.
+// rack stays, unless the block has more racks than its rule asks for. Then a stand-in for a member
+// of a copyset goes first, then a silent DataNode, and then the fullest. As in Hadoop, the balance
+// over the racks plays no part.
 func (p *placer) surplus(s *scheme, live []holding, heard func(node int) bool) holding {
 	holders := nodesOf(live)
 	twins := slices.DeleteFunc(slices.Clone(live), func(h holding) bool {
@@ -211,8 +212,11 @@ func (p *placer) surplus(s *scheme, live []holding, heard func(node int) bool) h
 	})
 	hasSpareRack := p.onTwoRacks(s) && p.racksOf(holders) > 2
 	alone := func(h holding) bool { return !hasSpareRack && p.inRack(holders, h.node) == 1 }
+	standIns := p.standIns(s, holders)
+	belongs := func(h holding) bool { return !slices.Contains(standIns, h.node) }
 	return slices.MinFunc(twins, func(a, b holding) int {
-		return cmp.Or(compareBools(alone(a), alone(b)), compareBools(heard(a.node), heard(b.node)), cmp.Compare(p.nodes[a.node].free, p.nodes[b.node].free))
+		return cmp.Or(compareBools(alone(a), alone(b)), compareBools(belongs(a), belongs(b)),
+			compareBools(heard(a.node), heard(b.node)), cmp.Compare(p.nodes[a.node].free, p.nodes[b.node].free))
 	})
 }
 

@@ -77,6 +77,7 @@ const (
 	TwoRacks Placement = iota // one copy in a rack and two in another; pieces as in Spread
 	Spread                    // evenly over as many racks as there are
 	Random                    // without regard to racks
+	Copysets                  // as in Spread, but within fixed groups of DataNodes, so that few sets of failures lose a block
 )
 
 // Fencing is what a controller does about the NameNode that was active.

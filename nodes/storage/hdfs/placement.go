@@ -11,8 +11,9 @@ type placer struct {
 	rule  Placement
 	racks []span
 	nodes []candidate
-	open  int // racks that have an open DataNode
-	tries int // draws of a DataNode, after which it is worth looking at all
+	ring  ring // only for copysets
+	open  int  // racks that have an open DataNode
+	tries int  // draws of a DataNode, after which it is worth looking at all
 }
 
 // candidate is what a placer knows of a DataNode.
@@ -32,10 +33,14 @@ type placementRequest struct {
 	draws    sim.Stream
 }
 
-func (c *Cluster) newPlacer() placer {
-	p := placer{rule: c.options.Placement, racks: c.racks, nodes: make([]candidate, len(c.stores)), tries: 8}
-	for i := range p.nodes {
-		p.nodes[i].rack = int32(c.stores[i].rack)
+// newPlacer returns one for which no DataNode is open yet.
+func newPlacer(rule Placement, racks []span) placer {
+	p := placer{rule: rule, racks: racks, tries: 8}
+	for i, rack := range racks {
+		p.nodes = append(p.nodes, slices.Repeat([]candidate{{rack: int32(i)}}, rack.end-rack.first)...)
+	}
+	if rule == Copysets {
+		p.ring = newRing(racks, len(p.nodes))
 	}
 	return p
 }
@@ -135,6 +140,9 @@ func (p *placer) evenShare(w *placementRequest, chosen []int) int {
 
 // pick draws one DataNode that fits; -1 if there is none.
 func (p *placer) pick(w *placementRequest, chosen []int, within span, perRack int) int {
+	if p.rule == Copysets && len(chosen) > 0 {
+		return p.pickInCopyset(w, chosen, perRack)
+	}
 	for range p.tries {
 		if node := within.first + int(w.draws.Below(uint64(within.end-within.first))); !p.nodes[node].avoided && p.fits(w, chosen, node, perRack) {
 			return node

@@ -78,3 +78,65 @@ func TestSurplusKeepsOnlyTheRacksOfItsRule(t *testing.T) {
 		}
 	}
 }
+
+// setOf names the DataNodes of some replicas, whatever their order.
+func setOf(replicas []Replica) (set uint64) {
+	for _, r := range replicas {
+		set |= 1 << r.DataNode
+	}
+	return set
+}
+
+func TestCopysetsAreDisjointAndARepairAddsOne(t *testing.T) {
+	for _, e := range []Erasure{{}, {Data: 4, Parity: 2, Write: 4, PerMillion: million}} {
+		p, draws := plannerOf(3, Copysets, e), sim.Key(1).At(0, 0)
+		var blocks [][]Replica
+		sets := make(map[uint64]bool)
+		for range 1000 {
+			block := p.Place(&draws)
+			blocks, sets[setOf(block)] = append(blocks, block), true
+			if _, waits := p.Queue(block); waits {
+				t.Fatalf("%v is not on all racks", block)
+			}
+		}
+		disjoint := 3 * rackSize / p.Width
+		if len(sets) != disjoint {
+			t.Errorf("width %d: %d sets, want %d", p.Width, len(sets), disjoint)
+		}
+		const failed = 14
+		p.SetLive([]int{failed}, false)
+		for _, block := range blocks {
+			live := slices.DeleteFunc(slices.Clone(block), func(r Replica) bool { return r.DataNode == failed })
+			targets, _ := p.Order(live, nil, &draws)
+			sets[setOf(append(live, targets...))] = true
+			if len(targets) == 0 {
+				continue
+			}
+			all := append(block, targets...) // the member is back, and is the fuller one
+			surplus := p.Surplus(all, func(int) bool { return true }, func(node int) int64 { return one(node == failed) })
+			if all[surplus] != targets[0] {
+				t.Fatalf("%v is deleted of %v, want the stand-in", all[surplus], all)
+			}
+		}
+		if len(sets) != disjoint+1 {
+			t.Errorf("width %d: %d sets after a repair, want %d", p.Width, len(sets), disjoint+1)
+		}
+	}
+}
+
+func TestCopysetsUseAllOfUnevenRacks(t *testing.T) {
+	o := Default()
+	o.Placement = Copysets
+	p, draws := NewPlanner(o, []int{1, 4, 6}), sim.Key(1).At(0, 0)
+	var used uint64
+	for range 200 {
+		block := p.Place(&draws)
+		used |= setOf(block)
+		if _, waits := p.Queue(block); waits {
+			t.Fatalf("%v is not on all racks", block)
+		}
+	}
+	if used != 1<<11-1 {
+		t.Errorf("only the DataNodes %011b are used", used)
+	}
+}

@@ -43,11 +43,15 @@ func NewPlanner(o Options, racks []int) *Planner {
 	// cluster's size.
 	const tries = 256
 	g := o.geometry()
-	p := &Planner{scheme: g.schemeOfBlock(block{}), placer: placer{rule: o.Placement, tries: tries}}
+	spans, end := make([]span, len(racks)), 0
 	for rack, size := range racks {
-		first := len(p.placer.nodes)
-		p.placer.racks = append(p.placer.racks, span{first, first + size})
-		p.placer.nodes = append(p.placer.nodes, slices.Repeat([]candidate{{rack: int32(rack), open: true}}, size)...)
+		spans[rack] = span{end, end + size}
+		end += size
+	}
+	p := &Planner{scheme: g.schemeOfBlock(block{}), placer: newPlacer(o.Placement, spans)}
+	p.placer.tries = tries
+	for node := range p.placer.nodes {
+		p.placer.nodes[node].open = true
 	}
 	p.placer.count()
 	blocks, _, _, _ := o.Size()

@@ -21,7 +21,9 @@ func (t *term) refresh() (live int64) {
 		}
 	}
 	for i := range t.peers {
-		t.placer.nodes[i].avoided = t.stale(i) || (t.peers[i].load+1)*live > 2*load
+		overloaded := (t.peers[i].load+1)*live > 2*load
+		// To leave a copyset for a moment's load would add a set for good.
+		t.placer.nodes[i].avoided = t.stale(i) || overloaded && t.placer.rule != Copysets
 	}
 	t.placer.count()
 	return live
