@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
@@ -90,4 +92,39 @@ func TestShortStripesAreWarnedOf(t *testing.T) {
 			t.Errorf("%s: got the warnings %q", size, warnings)
 		}
 	}
+}
+
+func TestARunSaysWhenStripesHaveDrifted(t *testing.T) {
+	const scenario = `
+sites: {rack: {racks: 3, machines: 5}}
+systems: {fs: {kind: hdfs, files: 30, size: 6MB, recheck: 5s, erasure: {data: 6, parity: 3}, fidelity: counters}}
+faults: {outage: {crash: fs.datanode.rack2, at: 10s, for: 15m}}
+measure: {to: 30m}
+`
+	const cutOff = "faults.outage={crash: ~, partition: rack2}"
+	for _, c := range []struct {
+		name     string
+		want     bool
+		settings []string
+	}{
+		{"a rack returns machine by machine", true, []string{cutOff}},
+		{"also if a later failure hides it", true, []string{cutOff, "faults.next={crash: fs.datanode.rack3, at: 20m}"}},
+		{"it returns at once, and is the emptiest", false, nil},
+		{"a rack returns empty", true, []string{"faults.outage={crash: ~, amnesia: fs.datanode.rack2}"}},
+		{"a rack returns before the repair", false, []string{"faults.outage.for=20s"}},
+		{"there is no room for a repair", false, []string{"sites.rack.machines=3"}},
+		{"one machine is replaced within its rack", false, []string{"faults.outage.crash=fs.datanode7"}},
+		{"two racks are all that is left", false, []string{"faults.outage.for=1h"}},
+		{"the code never survived a rack", false, []string{"systems.fs.erasure.parity=2"}},
+		{"the placement never promised it", false, []string{"systems.fs.placement=random"}},
+		{"each fragment has a rack", false, []string{"sites.rack={racks: 9, machines: 2}"}},
+	} {
+		met := product.Met(scenariotest.Observe(t, systems.Builtin(), scenario, c.settings...))
+		if got := met.Only(caveat.DriftedStripes) != nil; got != c.want {
+			t.Errorf("%s: the caveat is there: %v, want %v", c.name, got, c.want)
+		}
+	}
+	const next = "faults.next={crash: fs.datanode.rack3, at: 1799s}"
+	scenariotest.Expect(t, systems.Builtin(), scenario, "missing(fs) > 0", cutOff, next)
+	scenariotest.Expect(t, systems.Builtin(), scenario, "missing(fs) = 0", next)
 }

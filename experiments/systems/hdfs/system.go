@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/systems/coordinator"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
@@ -90,6 +91,15 @@ type account struct {
 	protocol.Prospect               // since the last fault began or ended
 	scanned           sim.Time      // by when all rot has been found
 	notice            time.Duration // within which a NameNode sees that a DataNode is silent
+}
+
+// Caveats says when stripes have drifted, because the measure replicated still holds then.
+func (*options) Caveats(run *experiments.Observation, system string) caveat.List {
+	a, ran := run.Account(system).(*account)
+	if !ran || !a.Drifted {
+		return nil
+	}
+	return caveat.List{caveat.About(caveat.DriftedStripes, system)}
 }
 
 // Account returns what the measures need.

@@ -25,6 +25,9 @@ type Audit struct {
 	Short, Unnoticed int64
 	// LostWrites counts the writes and deletions that were acknowledged and are not in the log.
 	LostWrites int64
+	// Drifted tells that a stripe which needed no repair has at some time depended on a single
+	// rack, although there were enough racks and DataNodes to survive the loss of any.
+	Drifted bool
 }
 
 // finding is the true state of one block.
@@ -35,7 +38,7 @@ type finding struct {
 
 // Audit looks at all disks.
 func (c *Cluster) Audit() (a Audit) {
-	a.Blocks = c.truth.blocks
+	a.Blocks, a.Drifted = c.truth.blocks, c.hasDrifted()
 	places := make(map[int64]*vacancies)
 	for b := range c.suspects() {
 		f, s, size := c.examine(b), c.schemeOfBlock(b), c.replicaSize(b)

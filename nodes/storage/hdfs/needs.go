@@ -96,7 +96,7 @@ func (t *term) review(id blockID) {
 		return
 	}
 	b, status := t.names.describe(id)
-	level := healthy
+	level, lopsided := healthy, false
 	switch status {
 	case unsealed:
 		return
@@ -115,7 +115,9 @@ func (t *term) review(id blockID) {
 		t.clearArrived(id, c)
 		level = t.placer.urgency(c)
 		t.prune(c, level >= misplaced && level != missing)
+		lopsided = level == healthy && t.placer.lopsided(c)
 	}
+	t.watchBalance(id, lopsided)
 	t.enqueue(id, level)
 }
 

@@ -24,6 +24,9 @@ type observer struct {
 	namespaceLost  bool     // the namespace is lost
 	progress       sim.Time // when a replica last changed for a repair
 
+	lopsidedSince map[blockID]sim.Time
+	drifted       bool // a stripe that is no longer lopsided was so for long
+
 	recording *recording // nil unless somebody watches
 }
 
@@ -56,7 +59,7 @@ type Sample struct {
 
 func (c *Cluster) startObserver() {
 	c.truth, c.latestJournals, c.changedHolders, c.lost = c.newNamespace(), map[nodes.ID]*journal{}, map[blockID][]int{}, map[blockID]bool{}
-	c.Samples = []Sample{{Whole: true}}
+	c.Samples, c.lopsidedSince = []Sample{{Whole: true}}, map[blockID]sim.Time{}
 	for _, id := range c.journals() {
 		c.world.Node(id).Disk().Watch(func() {
 			if !c.namespaceLost && c.unformatted() > (len(c.journals())-1)/2 {

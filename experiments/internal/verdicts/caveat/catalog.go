@@ -94,6 +94,11 @@ var major = []entry{
 		remedy: "This limit is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
 	},
 	{
+		code:   DriftedStripes,
+		text:   "After a failure, some stripes of {names} had so many fragments at one site that they would no longer survive its loss.",
+		remedy: "Like HDFS, the NameNode counts the sites of a stripe, but does not even them out. Use more sites or more parity, or raise recheck so that short outages start no repair.",
+	},
+	{
 		code: NoRestartPolicy, direction: Optimistic,
 		text: "The result assumes that {names} {starts|start} again after a reboot, as in Kubernetes; under Docker, add a restart policy.",
 	},

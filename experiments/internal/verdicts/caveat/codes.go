@@ -32,6 +32,7 @@ const (
 	UnclearLossCause  Code = "unclear-loss-cause"
 	CrashesHost       Code = "crashes-host"
 	NotPromoted       Code = "too-far-behind"
+	DriftedStripes    Code = "drifted-stripes"
 	Difference        Code = "product-difference"
 	NoRestartPolicy   Code = "no-restart-policy"
 	NoFailureRate     Code = "no-failure-rate"
