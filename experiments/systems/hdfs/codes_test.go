@@ -101,16 +101,16 @@ systems: {fs: {kind: hdfs, files: 30, size: 6MB, recheck: 5s, erasure: {data: 6,
 faults: {outage: {crash: fs.datanode.rack2, at: 10s, for: 15m}}
 measure: {to: 30m}
 `
-	const cutOff = "faults.outage={crash: ~, partition: rack2}"
+	const cutOff, wiped = "faults.outage={crash: ~, partition: rack2}", "faults.outage={crash: ~, amnesia: fs.datanode.rack2}"
 	for _, c := range []struct {
 		name     string
 		want     bool
 		settings []string
 	}{
-		{"a rack returns machine by machine", true, []string{cutOff}},
-		{"also if a later failure hides it", true, []string{cutOff, "faults.next={crash: fs.datanode.rack3, at: 20m}"}},
-		{"it returns at once, and is the emptiest", false, nil},
-		{"a rack returns empty", true, []string{"faults.outage={crash: ~, amnesia: fs.datanode.rack2}"}},
+		{"a rack returns empty", true, []string{wiped}},
+		{"also if a later failure hides it", true, []string{wiped, "faults.next={crash: fs.datanode.rack3, at: 20m}"}},
+		{"it returns at once with its disks, which are the emptiest", false, nil},
+		{"its machines report one by one, and the last are no longer the emptiest", true, []string{cutOff}},
 		{"a rack returns before the repair", false, []string{"faults.outage.for=20s"}},
 		{"there is no room for a repair", false, []string{"sites.rack.machines=3"}},
 		{"one machine is replaced within its rack", false, []string{"faults.outage.crash=fs.datanode7"}},
@@ -125,6 +125,10 @@ measure: {to: 30m}
 		}
 	}
 	const next = "faults.next={crash: fs.datanode.rack3, at: 1799s}"
+	scenariotest.Expect(t, systems.Builtin(), scenario, "missing(fs) = 30", wiped, next)
 	scenariotest.Expect(t, systems.Builtin(), scenario, "missing(fs) > 0", cutOff, next)
 	scenariotest.Expect(t, systems.Builtin(), scenario, "missing(fs) = 0", next)
+	// The rack had 90 fragments. Only if it has lost them does each stripe move one more.
+	scenariotest.Expect(t, systems.Builtin(), scenario, "amount(replica-made) = 90; replicated(fs)", cutOff)
+	scenariotest.Expect(t, systems.Builtin(), scenario, "amount(replica-made) = 120; replicated(fs)", wiped)
 }

@@ -98,6 +98,8 @@ func differences() []experiments.Difference {
 			"requests these reports immediately. HDFS never overwrites a corrupt replica; the model does if no other DataNode is available.",
 		"In HDFS the data fragments of a block differ in length by up to one cell of 1 MiB, and the parity is as long as the longest. In the model all " +
 			"fragments of a block have the mean length of its data fragments. If `block` is below 1 MiB, which HDFS refuses, it is also the cell size.",
+		"When a dead rack returns, HDFS checks the placement only of the blocks that its DataNodes report, so others may stay on too few racks. In the " +
+			"model the NameNode moves a replica of each of those to the rack. With erasure coding, it first waits ten heartbeats for the rack's other DataNodes.",
 		"HDFS has a balancer, maintenance states, observer NameNodes and federation. None of these is " +
 			"modelled. A new disk fills only with new blocks, as it does without the balancer.",
 	} {

@@ -54,7 +54,7 @@ func randomWorld(n uint64) string {
 func TestRandomWorlds(t *testing.T) {
 	tier.Middle(t)
 	registry := systems.Builtin()
-	c := mutation.Explore(t, 60, 10_000, func(w *mutation.World) string {
+	c := mutation.Explore(t, 150, 10_000, func(w *mutation.World) string {
 		s := w.Decode(registry, randomWorld(w.Number))[0]
 		o := w.Run(s)
 		w.CountEvents(o, "")

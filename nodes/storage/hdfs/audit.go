@@ -235,6 +235,11 @@ func (c *Cluster) Prospect(changed, elected sim.Time, restart time.Duration) (p 
 		return p
 	}
 	last := max(changed, c.progress, c.Samples[len(c.Samples)-1].At)
+	for i := range t.peers {
+		if t.peers[i].settles > 0 {
+			last = max(last, now.Add(t.peers[i].settles.Sub(t.env.Monotonic())))
+		}
+	}
 	switch {
 	case slices.ContainsFunc(c.machines.DataNodes, c.copies):
 		p.Until = max(p.Until, now.Add(beat))

@@ -26,7 +26,8 @@ type peer struct {
 	live            bool
 	session, serial uint64
 	heard           sim.Time
-	original        uint64 // the disks that have what the image says
+	settles         sim.Time // until then its rack may still be returning; see move
+	original        uint64   // the disks that have what the image says
 	differs         map[blockID]bool
 	load            int64
 
@@ -96,6 +97,9 @@ func (n *nameNode) register(r blockReport, epoch uint64) {
 	returns := !p.live
 	if p.live, p.session, p.fresh = true, r.session, r.follows == epoch; returns {
 		n.open(r.node)
+	}
+	if returns && n.codedShare > 0 { // any copy is as good as another, so only stripes need to wait
+		p.settles = n.env.Monotonic().Add(n.options.returnTime())
 	}
 	maps.DeleteFunc(p.invalidated, func(id blockID, serial uint64) bool {
 		return !slices.ContainsFunc(n.replicas(id), func(h holding) bool { return h.node == r.node && h.serial == serial })

@@ -7,10 +7,6 @@ import (
 	"nines/sim"
 )
 
-// driftBeats is for how many heartbeats a stripe must be lopsided to count. While the DataNodes of a
-// rack return one by one, many are so for a moment.
-const driftBeats = 10
-
 // lopsided tells whether the loss of one rack would make a stripe undecodable, although the open
 // DataNodes could hold it so that none does. A NameNode does not mind, because it only counts racks.
 func (p *placer) lopsided(c replicaStates) bool {
@@ -52,8 +48,9 @@ func (c *Cluster) watchBalance(id blockID, lopsided bool) {
 	}
 }
 
+// hasLasted leaves out the stripes that are lopsided only while the DataNodes of a rack return.
 func (c *Cluster) hasLasted(since sim.Time) bool {
-	return c.engine.Now().Sub(since) >= driftBeats*c.options.Heartbeat
+	return c.engine.Now().Sub(since) >= c.options.returnTime()
 }
 
 func (c *Cluster) hasDrifted() bool {

@@ -104,6 +104,9 @@ func Default() Options {
 // deadAfter is for how long a DataNode must be silent to be taken for dead.
 func (o *Options) deadAfter() time.Duration { return 2*o.Recheck + 10*o.Heartbeat }
 
+// returnTime is how long the DataNodes of a rack may need to report, one by one, after an outage.
+func (o *Options) returnTime() time.Duration { return 10 * o.Heartbeat }
+
 // scanEvery is the time between two searches for dead DataNodes.
 func (o *Options) scanEvery() time.Duration {
 	if o.Stale > 0 {

@@ -177,6 +177,9 @@ func (t *term) rebuild(b block, c replicaStates, lacking []uint8, draws *sim.Str
 }
 
 // move copies a replica from a crowded rack to one that has none. The surplus is deleted then.
+//
+// Hadoop does not look for such blocks when a rack returns, so its first DataNode is not filled with
+// pieces that the others are about to report. To the same end, a move waits for those others.
 func (t *term) move(b block, c replicaStates) bool {
 	holders, draws := nodesOf(c.live), t.env.Draw("repair")
 	source, found := t.source(t.placer.crowded(c), misplaced, &draws)
@@ -184,7 +187,10 @@ func (t *term) move(b block, c replicaStates) bool {
 		return false
 	}
 	targets := t.targets(b, c, source.node, []uint8{source.piece}, &draws)
-	return len(targets) > 0 && t.placer.inRack(holders, targets[0].node) == 0 && t.order(source.node, order{block: b, targets: targets}) > 0
+	if len(targets) == 0 || t.placer.inRack(holders, targets[0].node) > 0 {
+		return false
+	}
+	return t.env.Monotonic() >= t.peers[targets[0].node].settles && t.order(source.node, order{block: b, targets: targets}) > 0
 }
 
 // crowded returns the replicas that share their rack with another. The source of a piece decides
