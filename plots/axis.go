@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 )
 
 // Axis says what one direction of a figure means.
@@ -202,44 +200,6 @@ func (a Axis) valueSpan(coordinates []float64) (low, high float64) {
 		low, high = min(low, t.value), max(high, t.value)
 	}
 	return low, high
-}
-
-// name returns what the axis is called, with a unit unless its label has that.
-func (a Axis) name(unit string) string {
-	_, statesTime := a.statedUnit()
-	if statesTime || (unit == "%" || unit == "nines") && strings.Contains(a.Label, unit) {
-		return a.Label
-	}
-	return withUnit(a.Label, unit)
-}
-
-func withUnit(label, unit string) string { return strings.Trim(label+", "+unit, ", ") }
-
-// title is name as a picture has it.
-func (a Axis) title(unit string) string { return bracketed(a.name(unit)) }
-
-var (
-	trailingUnit = regexp.MustCompile(`, (%|[nµm]?s|min|h|days|years|nines|percentage points|per second|bytes( per second)?|[kMG]B(/s)?)$`)
-	hasHan       = regexp.MustCompile(`\p{Han}`)
-)
-
-// bracketed puts the unit that a label ends with in brackets: "yield, %" becomes "yield (%)", and
-// "loss window (RPO), s" becomes "loss window (RPO, s)".
-func bracketed(label string) string {
-	found := trailingUnit.FindStringSubmatch(label)
-	if found == nil {
-		return label
-	}
-	rest, unit := strings.TrimSuffix(label, found[0]), found[1]
-	switch {
-	case strings.HasSuffix(rest, "）"):
-		return strings.TrimSuffix(rest, "）") + "，" + unit + "）"
-	case hasHan.MatchString(rest):
-		return rest + "（" + unit + "）"
-	case strings.HasSuffix(rest, ")") && strings.Contains(rest, " ("):
-		return strings.TrimSuffix(rest, ")") + ", " + unit + ")"
-	}
-	return rest + " (" + unit + ")"
 }
 
 // ends returns the coordinates that the axis shall reach in any case.

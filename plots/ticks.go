@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -83,27 +82,6 @@ func unitBetween(low, high float64) unit {
 		return n
 	}
 	return slices.MinFunc(units, func(a, b unit) int { return cmp.Compare(zeros(a), zeros(b)) })
-}
-
-// statedTime finds a unit of time at the end of a label: "MTTF (h)", "timeout, ms".
-var statedTime = regexp.MustCompile(`(?:[(（\[]|, | in )(\p{L}+)[)）\]]?$`)
-
-// unitSynonyms are the other names of units.
-var unitSynonyms = map[string]string{
-	"us": "µs", "μs": "µs", "microseconds": "µs", "milliseconds": "ms", "seconds": "s", "minutes": "min", "hours": "h", "d": "days", "y": "years",
-	"微秒": "µs", "毫秒": "ms", "秒": "s", "分钟": "min", "小时": "h", "天": "days", "年": "years",
-}
-
-// statedUnit returns the unit of time that the label ends with. The ticks must then have it.
-func (a Axis) statedUnit() (unit, bool) {
-	if found := statedTime.FindStringSubmatch(a.Label); found != nil && a.Durations {
-		for _, u := range units {
-			if u.name == found[1] || u.name == unitSynonyms[found[1]] {
-				return u, true
-			}
-		}
-	}
-	return unit{}, false
 }
 
 // ownTicks names some values themselves, which are rising. It returns none if they need many digits.

@@ -201,13 +201,13 @@ func (s *Style) comingY(q Quantity) string {
 // UprightAxes returns how many different axes of y have been labelled.
 func (s *Style) UprightAxes() int { return len(s.upright) }
 
-// ownLabel gives an author's label the unit of the usual one, unless it seems to have a unit.
+// ownLabel gives an author's label the unit of the usual one, unless it states that unit. The
+// author may also say in other words what a rate or a share is of.
 func ownLabel(own, usual string) string {
 	_, unit := cutUnit(usual)
-	endsWithUnit := strings.HasSuffix(own, " "+unit) || strings.HasSuffix(own, unit+")")
-	spellsHours := unit == "h" && strings.Contains(own, "hours")
-	isRateOrShare := strings.HasSuffix(own, "/s)") || strings.Contains(own, "%")
-	if unit == "" || endsWithUnit || spellsHours || isRateOrShare {
+	stated := plots.LabelUnit(own)
+	isRateOrShare := stated == "per second" || stated == "%"
+	if unit == "" || stated == unit || isRateOrShare {
 		return own
 	}
 	return own + ", " + unit

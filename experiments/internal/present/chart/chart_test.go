@@ -30,24 +30,27 @@ func estimates(values ...float64) (all []plots.Estimate) {
 
 func TestScales(t *testing.T) {
 	share, time := Quantity{Dimension: axes.Share}, Quantity{Dimension: axes.Time}
+	between := Quantity{Dimension: axes.Time, IsRare: true}
 	for why, c := range map[string]struct {
 		q      Quantity
 		values []float64
 		want   plots.Scale
 	}{
-		"tens of per cent":            {share, []float64{0.33, 0.92, 0.999, 1}, plots.Linear},
-		"above one nine":              {share, []float64{0.95, 0.999, 0.99999, 1}, plots.Nines},
-		"a few per cent beside 100 %": {share, []float64{0.92, 0.96, 1}, plots.Linear},
-		"many nines and one outlier":  {share, []float64{0.7, 0.999, 0.9999, 0.99999, 0.999999}, plots.Nines},
-		"perfect":                     {share, []float64{1, 1}, plots.Linear},
-		"perfect, with a goal":        {Quantity{Dimension: axes.Share, Goal: 0.999}, []float64{1, 1}, plots.Nines},
-		"what fails":                  {Quantity{Dimension: axes.Share, Failing: true}, []float64{1e-3, 1e-18}, plots.Nines},
-		"small shares":                {share, []float64{1e-9, 1e-3}, plots.Logarithmic},
-		"small shares and none":       {share, []float64{0, 0.001, 0.05}, plots.Linear},
-		"a factor of 19":              {time, []float64{1, 19}, plots.Linear},
-		"a factor of 20":              {time, []float64{1, 20, math.NaN(), math.Inf(1)}, plots.Logarithmic},
-		"bars":                        {Quantity{Dimension: axes.Time, AreBars: true}, []float64{1, 100}, plots.Linear},
-		"nothing":                     {share, nil, plots.Linear},
+		"tens of per cent":             {share, []float64{0.33, 0.92, 0.999, 1}, plots.Linear},
+		"above one nine":               {share, []float64{0.95, 0.999, 0.99999, 1}, plots.Nines},
+		"a few per cent beside 100 %":  {share, []float64{0.92, 0.96, 1}, plots.Linear},
+		"many nines and one outlier":   {share, []float64{0.7, 0.999, 0.9999, 0.99999, 0.999999}, plots.Nines},
+		"perfect":                      {share, []float64{1, 1}, plots.Linear},
+		"perfect, with a goal":         {Quantity{Dimension: axes.Share, Goal: 0.999}, []float64{1, 1}, plots.Nines},
+		"what fails":                   {Quantity{Dimension: axes.Share, Failing: true}, []float64{1e-3, 1e-18}, plots.Nines},
+		"small shares":                 {share, []float64{1e-9, 1e-3}, plots.Logarithmic},
+		"small shares and none":        {share, []float64{0, 0.001, 0.05}, plots.Linear},
+		"a factor of 19":               {time, []float64{1, 19}, plots.Linear},
+		"a factor of 20":               {time, []float64{1, 20, math.NaN(), math.Inf(1)}, plots.Logarithmic},
+		"close times between failures": {between, []float64{1e3 * axes.Year, 1.9e4 * axes.Year}, plots.Linear},
+		"wide times between failures":  {between, []float64{1e3 * axes.Year, 1e9 * axes.Year, math.Inf(1)}, plots.Logarithmic},
+		"bars":                         {Quantity{Dimension: axes.Time, AreBars: true}, []float64{1, 100}, plots.Linear},
+		"nothing":                      {share, nil, plots.Linear},
 	} {
 		if got := styled(nil, experiments.View{}).Y(c.q, estimates(c.values...)).Scale; got != c.want {
 			t.Errorf("%s: the scale is %d, want %d", why, got, c.want)
@@ -147,7 +150,7 @@ func TestNamesAreWhole(t *testing.T) {
 // A rare time is drawn in the unit of its own label, whatever the labels of other axes say.
 func TestRareTimesTakeTheUnitOfTheirLabel(t *testing.T) {
 	s := styled(nil, experiments.View{})
-	s.Labels.Y = []string{"Rebuild (s)", "MTTDL (h)", "MTBF"}
+	s.Labels.Y = []string{"Rebuild (s)", "MTTDL (h)", "MTBF", "MTTDL in hours", "平均间隔（天）", "MTTDL over 5 years"}
 	for _, c := range []struct {
 		measure, label string
 		aYear          float64
@@ -155,6 +158,9 @@ func TestRareTimesTakeTheUnitOfTheirLabel(t *testing.T) {
 		{"rebuild", "Rebuild (s)", 365 * 24 * 3600},
 		{"mtbf(loss)", "MTTDL (h)", 365 * 24},
 		{"mtbf(outage)", "MTBF, years", 1},
+		{"mtbf(defect)", "MTTDL in hours", 365 * 24},
+		{"mtbf(failure)", "平均间隔（天）", 365},
+		{"mtbf(repair)", "MTTDL over 5 years, years", 1},
 		{"mtbf(loss)", "MTTDL (h)", 365 * 24}, // on a further sheet
 	} {
 		y := s.Y(Quantity{Label: c.measure, TableLabel: c.measure, Dimension: axes.Time, IsRare: true}, estimates(axes.Year))

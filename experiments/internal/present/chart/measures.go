@@ -7,21 +7,17 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/present/language"
+	"nines/plots"
 )
 
-// labelUnits are the units that labels end with, after a comma.
-var labelUnits = []string{
-	"%", "percentage points", "ns", "µs", "ms", "s", "min", "h", "d", "days", "y", "years", "per second", "bytes", "bytes per second", "MB", "MB/s",
-}
-
-// cutUnit parts a label from its unit.
+// cutUnit undoes withUnit. A unit that the label states in another way stays in it.
 func cutUnit(label string) (rest, unit string) {
-	for _, unit := range labelUnits {
-		if rest, ok := strings.CutSuffix(label, ", "+unit); ok {
-			return rest, unit
-		}
+	unit = plots.LabelUnit(label)
+	rest, isAfterComma := strings.CutSuffix(label, ", "+unit)
+	if !isAfterComma {
+		return label, ""
 	}
-	return label, ""
+	return rest, unit
 }
 
 // withUnit puts a unit behind a label. The plot sets it in brackets.

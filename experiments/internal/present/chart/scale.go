@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/axes"
@@ -239,11 +238,11 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 	return a, cmp.Or(err, someShown(r, a.Scale, named), tooLong(r, a.Durations))
 }
 
-// unitOfRareTimes returns years, or the unit that the author's label ends with.
+// unitOfRareTimes returns years, or the unit that the author's label states.
 func unitOfRareTimes(label string) timeUnit {
-	label = strings.Replace(label, "hours", "h", 1)
+	stated := plots.LabelUnit(label)
 	for _, u := range timeUnits {
-		if strings.HasSuffix(label, "("+u.many+")") || strings.HasSuffix(label, ", "+u.many) {
+		if u.many == stated {
 			return u
 		}
 	}
