@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
@@ -114,7 +115,7 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 		tried = append(tried, p.Candidate)
 	}
 	shown := deciding(l.Goals, tried)
-	g, near := l.Goals[shown], cmp.Or(l.Best, l.Next, l.Probes[0]).Value
+	g := l.Goals[shown]
 	f := plots.Curve{
 		Title: title, X: plots.Axis{Label: l.Path}, Y: g.axis(), Provenance: from, Lines: []plots.Line{{Name: cmp.Or(l.Variant, g.Expression.Text)}},
 		Caption: "Each point is a value that was simulated. Above the system's capacity, the results depend on the length of the runs.",
@@ -139,17 +140,24 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 		}
 		line.Points, gap = append(line.Points, gap...), nil
 		line.Points = append(line.Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[shown])})
-		if p.Value > 20*near || p.Value < near/20 {
-			f.X.Scale = plots.Logarithmic
-		}
-		if g.Expression.Unit().Time() && p.Estimates[shown].Value > 10*g.Value {
-			f.Y.Scale = plots.Logarithmic
-		}
 	}
+	g.chooseScales(&f)
 	if isAnyLeftOut {
 		f.Caption = "Higher values that only seem to meet the goal are left out. " + f.Caption
 	}
 	return f
+}
+
+// chooseScales suits the axes of a curve to its line. The scale of a share follows from the goal alone.
+func (g Goal) chooseScales(f *plots.Curve) {
+	var along, measured []float64
+	for _, point := range f.Lines[0].Points {
+		along, measured = append(along, point.X), append(measured, point.Y.Value)
+	}
+	f.X.Scale = chart.ScaleOf(along)
+	if !g.Expression.Unit().Percent() {
+		f.Y.Scale = chart.ScaleOf(append(measured, g.Value))
+	}
 }
 
 // covers tells whether the answer speaks for a value: it is below the best one, or inside the final,

@@ -59,3 +59,33 @@ func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
 		}
 	}
 }
+
+// As in every figure, values that span a factor of twenty get a logarithmic axis. The goal is one of them.
+func TestCapacityFigureHasTheUsualScales(t *testing.T) {
+	for _, c := range []struct {
+		unit         experiments.Unit
+		load, result float64 // of the second probe; the first has 1 and 10
+		goal         float64
+		x, y         plots.Scale
+	}{
+		{experiments.Span, 19, 190, 12, plots.Linear, plots.Linear},
+		{experiments.Span, 20, 200, 12, plots.Logarithmic, plots.Logarithmic},
+		{experiments.Count, 2, 200, 12, plots.Linear, plots.Logarithmic},
+		{experiments.Span, 2, 11, 200, plots.Linear, plots.Logarithmic},
+	} {
+		goal := find.Goal{Expectation: experiments.Expectation{
+			Expression: experiments.Expression{Text: "wait", Measure: &experiments.Measure{Name: "wait", Unit: c.unit}},
+			Relation:   "<", Value: c.goal,
+		}}
+		probe := func(load, result float64) *find.Probe {
+			estimate := find.Estimate{Interval: stats.Interval{Value: result, Low: result, High: result}}
+			return &find.Probe{Value: load, Candidate: &find.Candidate{Estimates: []find.Estimate{estimate}}}
+		}
+		probes := []*find.Probe{probe(1, 10), probe(c.load, c.result)}
+		limit := find.Limit{Path: "load", Goals: []find.Goal{goal}, Best: probes[1], Probes: probes}
+		f := limit.Figure("", plots.Provenance{})
+		if f.X.Scale != c.x || f.Y.Scale != c.y {
+			t.Errorf("%+v: the scales are %v and %v", c, f.X.Scale, f.Y.Scale)
+		}
+	}
+}

@@ -282,7 +282,12 @@ func (q Quantity) suitedScale(r axes.Range, named, failing []float64) plots.Scal
 		}
 		return scaleOfShares(shown, rest)
 	}
-	if areWide(shown) {
+	return ScaleOf(shown)
+}
+
+// ScaleOf returns the scale that suits some numbers that are not shares.
+func ScaleOf(numbers []float64) plots.Scale {
+	if areWide(numbers) {
 		return plots.Logarithmic
 	}
 	return plots.Linear
