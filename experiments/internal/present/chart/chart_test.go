@@ -2,12 +2,15 @@ package chart
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
 	"nines/experiments"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
 	"nines/plots"
 )
 
@@ -167,6 +170,25 @@ func TestRareTimesTakeTheUnitOfTheirLabel(t *testing.T) {
 		label, aYear := s.YAxis(y.Axis).Label, y.Drawn(plots.Estimate{Value: axes.Year}).Value
 		if label != c.label || math.Abs(aYear/c.aYear-1) > 1e-12 {
 			t.Errorf("a year of %s is %v on the axis %q, want %v on %q", c.measure, aYear, label, c.aYear, c.label)
+		}
+	}
+}
+
+func TestATimeBetweenEventsIsCalledAMeanOnce(t *testing.T) {
+	f := scenariotest.Decode(t, systems.Builtin(), `
+systems: {array: {kind: raid}}
+load: {users: {calls: array, open: 1/s}}
+measure: {to: 1s, report: [mtbf(loss), mtbf(defect), mtbf(users)]}
+`)
+	for spoken, mean := range map[language.Language]string{language.English: "Mean", language.Chinese: "平均"} {
+		s := NewStudy(nil, spoken).Style(experiments.Labels{}, experiments.View{})
+		for _, text := range []string{"mtbf(loss)", "mtbf(defect)", "mtbf(users)"} {
+			measures := f.Variants[0].Measures
+			i := slices.IndexFunc(measures, func(m experiments.Expression) bool { return m.Text == text })
+			title := s.Subject(measures[i])
+			if strings.Count(title, mean) != 1 || spoken == language.Chinese && strings.Contains(title, "Mean") {
+				t.Errorf("%s is called %q", text, title)
+			}
 		}
 	}
 }

@@ -105,8 +105,8 @@ func (s *Style) brief(e experiments.Expression) (title string, omitted []experim
 	if e.Unit() == experiments.Recovery && e.Args["percentile"] == "" {
 		title = s.Language.Format("Median {1}", MidSentence(title))
 	}
-	if e.Unit() == experiments.Between && s.Language != language.Chinese { // whose titles say so already
-		title = "Mean " + MidSentence(title)
+	if e.Unit() == experiments.Between {
+		title = s.Language.Format("Mean {1}", MidSentence(title))
 	}
 	if percentile := e.Args["percentile"]; strings.HasPrefix(percentile, "p") && strings.HasPrefix(title, "P"+percentile[1:]) {
 		title = "p" + title[1:]
