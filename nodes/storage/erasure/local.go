@@ -8,10 +8,16 @@ import "fmt"
 // each group, and then the global parities, which cover all data.
 //
 // A piece that is the only loss of its group is repaired from that group alone,
-// and any global+1 losses are survived. With one group, with at most one global
-// parity, or with two and at most 17 groups of at most 15 data pieces, the code
-// is also maximally recoverable: it survives one loss in each group and global
-// further losses, which is all that any code of this shape can do.
+// and any global+1 losses are survived. These shapes are also maximally
+// recoverable: they survive one loss in each group and global further losses,
+// which is all that any code of their shape can do.
+//
+//   - one group, or at most one global parity
+//   - two global parities, and at most 17 groups of 15 data pieces, or 85 of 3
+//   - two groups of at most 9 with three global parities, or of 5 with four
+//   - groups of at most 2, if groups + global/2 is at most 15
+//
+// Other shapes may fail to survive a few of those larger sets; Decodable tells which.
 func LocalReconstruction(data, groups, global int) (*Code, error) {
 	switch {
 	case data < 1:
@@ -24,11 +30,7 @@ func LocalReconstruction(data, groups, global int) (*Code, error) {
 		return nil, fmt.Errorf("a code has at most %d pieces, not %d+%d+%d", piecesMax, data, groups, global)
 	}
 	s := newShape(data, groups, global)
-	globals := s.cosetRows()
-	if globals == nil {
-		globals = s.pyramidRows()
-	}
-	return New(data, append(s.localRows(), globals...)...), nil
+	return New(data, append(s.localRows(), s.globalRows()...)...), nil
 }
 
 // shape is a local reconstruction code without its coefficients.
@@ -70,6 +72,21 @@ func (s shape) localRows() [][]byte {
 	return rows
 }
 
+// globalRows returns the global parities of the best construction that suits the shape.
+func (s shape) globalRows() [][]byte {
+	var rows [][]byte
+	switch {
+	case s.global == 2:
+		rows = s.cosetRows()
+	case s.global > 2:
+		rows = s.linearizedRows()
+	}
+	if rows == nil {
+		return s.pyramidRows()
+	}
+	return rows
+}
+
 // cosetRows returns two global parities that make the code maximally
 // recoverable, or nil if the shape does not suit this construction.
 //
@@ -78,9 +95,6 @@ func (s shape) localRows() [][]byte {
 // group equals a sum of two in another. So each group takes its own multiple of
 // a subfield: those are closed under addition, and share only 0.
 func (s shape) cosetRows() [][]byte {
-	if s.global != 2 {
-		return nil
-	}
 	for _, nonzero := range []int{1, 3, 15} { // of GF(2), GF(4) and GF(16)
 		cosets := 255 / nonzero
 		if s.largest > nonzero || s.groups > cosets {

@@ -48,6 +48,7 @@ func eachLoss(below, count int, lost Set, visit func(Set)) {
 func TestLocalCodesAreMaximallyRecoverable(t *testing.T) {
 	for _, c := range []struct{ data, groups, global int }{
 		{6, 2, 2}, {12, 2, 2}, {7, 3, 2}, {12, 4, 2}, {30, 2, 2}, {4, 4, 2}, {9, 3, 1}, {8, 2, 0}, {9, 1, 4},
+		{18, 2, 3}, {7, 2, 4}, {10, 2, 4}, {6, 3, 3}, {7, 4, 5},
 	} {
 		code := localCode(t, c.data, c.groups, c.global)
 		groups, all := groupsOf(code, c.groups), everything(code)
