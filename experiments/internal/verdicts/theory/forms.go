@@ -295,8 +295,9 @@ func ofArray(s subject) form {
 	oneHardDisk := s.setting("disk").Text == "hdd" && s.setting("disks").Text == "1"
 	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0 // keys: random access, not sequential
 	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")
+	knownLevel := s.setting("level").Text != "rs" // the functions know nothing of checks and groups
 	switch name := s.Measure.Name; {
-	case name == "ios" && s.Args["kind"] != "" && healthy: // disk operations per request; kind is reads or writes
+	case name == "ios" && s.Args["kind"] != "" && healthy && knownLevel: // disk operations per request; kind is reads or writes
 		return form{"raid-" + strings.TrimSuffix(s.Args["kind"], "s") + "(SYSTEM.level, SYSTEM.disks)", "small requests, and all disks work"}
 	case name == "iops" && seeks:
 		return form{"1 / " + read, "one random read at a time"}
@@ -305,6 +306,7 @@ func ofArray(s subject) form {
 	case !disksFail || !strings.HasPrefix(s.fault.Life.String(), "exponential("):
 	case name == "count" && s.Args["event"] == "failure":
 		return form{"SYSTEM.disks * SYSTEM.arrays * measure.to / (FAULT.life + FAULT.repair.time)", "no disk waits for its repair"}
+	case !knownLevel:
 	case s.Args["event"] != "loss" || slices.ContainsFunc(s.Closed(), func(c experiments.Closed) bool { return c.Measure == s.Text }):
 	case name == "mtbf":
 		return form{mttdl, "short repairs, and no unreadable sectors"}

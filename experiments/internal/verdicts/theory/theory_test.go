@@ -77,6 +77,19 @@ func TestSuggestionsCanBePasted(t *testing.T) {
 	}
 }
 
+func TestNoFormulaOfALevelIsSuggestedForOtherCodes(t *testing.T) {
+	const text = `
+systems: {s: {kind: raid, level: rs, disks: 10, checks: 4, groups: 2}}
+faults: {f: {fail: each(disk), life: exponential(799s), repair: {time: 1s}}}
+measure: {to: 100s, report: [P(loss), mtbf(loss)]}
+`
+	for _, entry := range theory.Entries(scenariotest.Decode(t, systems.Builtin(), text)) {
+		if strings.Contains(entry, "systems.s.level") {
+			t.Errorf("%s is suggested, and has no value", entry)
+		}
+	}
+}
+
 func TestNoRemarkWhereTheAuthorHasChosen(t *testing.T) {
 	registry := systems.Builtin()
 	texts := []string{station + "reference: []"}
