@@ -50,6 +50,10 @@ type Options struct {
 	// Preview may hear of an estimate while New works, once the machines without a peer have been
 	// tried. It lacks the faults that meet, so its verdict does not count. Preview may be nil.
 	Preview func(*Result)
+
+	// GiveUp is asked when the trials so far show that the rest of Work will not bring the upper bound
+	// near the estimate. If it returns true, Conclude or Sweep ends with what is known. It may be nil.
+	GiveUp func(*Result) bool
 }
 
 // stopped returns sim.ErrInterrupted if the work is to end.

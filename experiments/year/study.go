@@ -150,7 +150,7 @@ func (s *Study) Conclude(interim func()) (err error) {
 	// A second or two cost nobody anything, and give a small system a far better estimate.
 	const cheap, cheapWidth = 3 * WorkMin, 0.1
 	nextLook, looks := min(budget, WorkMin), plan.Looks
-	for s.Work() < nearly(budget) && err == nil && s.judges() {
+	for s.Work() < nearly(budget) && err == nil && s.judges() && !s.givesUp(0) {
 		wanted := s.goal()
 		if s.Work() < cheap {
 			wanted.Width = min(wanted.Width, cheapWidth)

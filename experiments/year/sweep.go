@@ -84,6 +84,7 @@ type sweep struct {
 	done     atomic.Int64
 	surveyed *trial.Stage
 	archives map[string]*archive // by the setting of their stages
+	gaveUp   bool                // on a point, so the curve will have a gap whatever the others get
 }
 
 // Sweep estimates the years of the scenarios of one Group, with o.Work for all of them together.
@@ -203,7 +204,7 @@ func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 			open = append(open, &turn{point: i, excess: math.Inf(1), seen: -1})
 		}
 	}
-	for len(open) > 0 && w.done.Load() < nearly(limit) {
+	for len(open) > 0 && w.done.Load() < nearly(limit) && !w.gaveUp {
 		next := nextTurn(open, limit/int64(len(open))/urgentPart)
 		done, err := w.serve(next, limit, goal, all)
 		if err := w.note(next.point, err); err != nil {
@@ -212,6 +213,7 @@ func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 		if done || w.points[next.point].Study == nil {
 			open = slices.DeleteFunc(open, func(t *turn) bool { return t == next })
 		}
+		w.gaveUp = slices.ContainsFunc(open, func(t *turn) bool { return w.points[t.point].Study.givesUp(w.done.Load() - t.seen) })
 	}
 	return w.shareAll()
 }
