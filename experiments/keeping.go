@@ -85,10 +85,10 @@ func (s *Scenario) packs() bool {
 // no more than the measures need, so its journals may be empty.
 func (s *Scenario) Start(o sim.Options) *World {
 	w := s.newWorld()
-	if s.Gathers() {
-		w.gathering = s.newGathering()
+	if w.Scenario.Gathers() {
+		w.gathering = w.Scenario.newGathering()
 	}
-	w.packs = s.packs()
+	w.packs = w.Scenario.packs()
 	return w.build(o)
 }
 

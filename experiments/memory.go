@@ -23,11 +23,11 @@ const (
 // Memory is about how many bytes a run holds at most. Garbage comes on top of that. Operations that
 // pile up under a fault or an overload are not foreseen, and closed clients are taken to wait for
 // the service times on their way, and at least 10 ms.
-func (s *Scenario) Memory() int64 { return s.footprint().sum() }
+func (s *Scenario) Memory() int64 { return s.simulated().footprint().sum() }
 
 // Observed is the part of Memory that stays as long as the Observation of the run does.
 func (s *Scenario) Observed() int64 {
-	f := s.footprint()
+	f := s.simulated().footprint()
 	f.over = true
 	return f.sum()
 }
@@ -35,6 +35,7 @@ func (s *Scenario) Observed() int64 {
 // Work is a rough guess of how many events a run has.
 func (s *Scenario) Work() (events float64) {
 	const perVisit, perRequest, perWrite, perSecond = 6, 4, 4, 10 // the last two on each replica
+	s = s.simulated()
 	f := s.footprint()
 	for i := range s.Systems {
 		p := &s.Systems[i]

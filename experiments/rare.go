@@ -1,5 +1,7 @@
 package experiments
 
+import "slices"
+
 // Rare are the options of a system that can compute how often an event happens which is
 // too rare for runs to show.
 type Rare interface {
@@ -26,4 +28,21 @@ type Rarity struct {
 type Odds struct {
 	Chance float64 // that it happens at least once
 	Count  float64 // expected
+}
+
+// Computed tells whether a system of the scenario computes its measures without a run, as an hdfs with
+// fidelity: stripes does. The scenario's worlds are then empty, and only package run has its values.
+func (s *Scenario) Computed() bool {
+	return slices.ContainsFunc(s.Systems, func(p Placed) bool {
+		o, ok := p.Options.(interface{ Computes() bool })
+		return ok && o.Computes()
+	})
+}
+
+// simulated returns what a world has of the scenario.
+func (s *Scenario) simulated() *Scenario {
+	if !s.Computed() {
+		return s
+	}
+	return &Scenario{Name: s.Name, Sites: s.Sites, Zones: s.Zones, Topology: s.Topology, Window: s.Window, Resolved: s.Resolved}
 }

@@ -91,7 +91,7 @@ func (s *Scenario) Build(o sim.Options) *World { return s.newWorld().build(o) }
 
 func (s *Scenario) newWorld() *World {
 	return &World{
-		Scenario: s, machines: make(map[nodes.ID]*Machine), drifts: make(map[nodes.ID]int64), numbers: make(map[string]int64),
+		Scenario: s.simulated(), machines: make(map[nodes.ID]*Machine), drifts: make(map[nodes.ID]int64), numbers: make(map[string]int64),
 		ways: make(map[string]uint64), uses: make(map[string][]string), open: make(map[*ask.Caller]*Occurrence), bouts: make(map[bout]*Occurrence),
 		places: make(map[nodes.ID]place), byRank: make(map[place]nodes.ID), hosts: make(map[string][]nodes.ID),
 		tallies: make(map[eventOf][]tally), occurrences: occurrences{ongoing: make(map[ongoing]*Occurrence)},

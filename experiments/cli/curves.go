@@ -42,11 +42,15 @@ func (r *running) prepareYears() error {
 	if err != nil {
 		return err
 	}
+	if err := needsMessages("sweep --year", file.Scenarios()...); err != nil {
+		return err
+	}
 	if r.years.assumeRates {
 		if file, err = rates.AssumeInStudy(file, r.registry); err != nil {
 			return usersFault(err)
 		}
 	}
+	r.instead = r.alternativeTo(file, "sweep", r.name, r.settings)
 	if !slices.ContainsFunc(file.Points, func(p experiments.Point) bool { return year.HasRisks(p.Scenario) }) {
 		return misused("no fault has a rate in this study, so yearly downtime cannot be estimated\n" +
 			"give a fault the keys life (MTTF) and repair (MTTR), or every (period) and for (duration): {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor add --assume-rates, or sweep without --year")
@@ -152,6 +156,7 @@ func (r *running) estimateGroups(all estimates) error {
 		o := r.years.options
 		o.Work = max(1, dist.Saturate(r.years.budget.Seconds()*year.WorkPerSecond*g.Share))
 		o.Seed, o.Workers, o.Interrupted, o.Memory = r.seed, int(r.workers), stop.wanted, memory()
+		o.GiveUp = r.instead.giveUp(r.years.spend)
 		o.Progress = func(done int64) { p.update(int64(99*(past+g.Share*min(1, float64(done)/float64(o.Work)))/whole), 100) }
 		some, err := r.estimateGroup(g, o)
 		if errors.Is(err, sim.ErrInterrupted) || stop.wanted() {

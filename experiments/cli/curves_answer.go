@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/tidy"
 	"nines/experiments/report"
+	"nines/experiments/year"
 	"nines/plots"
 	"nines/sim/words"
 )
@@ -29,7 +29,7 @@ func (r *running) finishYears(all estimates) error {
 		points = append(points, all[i])
 	}
 	if err := r.refuseAll(points); err != nil {
-		return misused("%w", errors.Join(err, r.folder.Close(), os.RemoveAll(r.folder.Partial())))
+		return misused("%w", errors.Join(r.instead.after(err), r.folder.Close(), os.RemoveAll(r.folder.Partial())))
 	}
 	c := present.NewCurves(&file, points)
 	c.Stamp, c.Scenario, c.Hash, c.Seed = stamp(&file), file.Name, document.Hash(file.Tree), report.Seed(r.seed)
@@ -76,7 +76,7 @@ func (r *running) refuseAll(points []present.YearPoint) error {
 			lines = append(lines, strings.TrimPrefix(r.plan.Points[i].String()+": "+p.Refused, ": "))
 		}
 	}
-	return fmt.Errorf("no configuration of the study could be estimated:\n%s", document.Printable(strings.Join(lines, "\n")))
+	return year.Refusal("no configuration of the study could be estimated:\n" + document.Printable(strings.Join(lines, "\n")))
 }
 
 // answerStoredYears answers from the complete folder of -o.
@@ -97,7 +97,11 @@ func (r *running) answerYears(c *present.Curves, dir string) error {
 	}
 	r.code = codeFor(count["failed"], count["undecided"])
 	lost := r.junit.write(verdicts)
+	if !slices.ContainsFunc(c.Points, func(p present.YearPoint) bool { return p.NoEstimate }) {
+		r.instead = ""
+	}
 	if r.json {
+		r.warnOf(r.instead)
 		c.Scenario, c.Results = r.plan.File.Name, dir
 		return cmp.Or(r.document(c.Document()), lost)
 	}
@@ -117,6 +121,7 @@ func (r *running) answerYears(c *present.Curves, dir string) error {
 	if _, err := os.Stat(html); err == nil { // the folders of earlier releases have none
 		page.Line("report  %s", html)
 	}
+	r.instead.tell(page)
 	return cmp.Or(page.Print(), lost)
 }
 

@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 
 	"nines/experiments"
 	"nines/experiments/results"
@@ -22,6 +24,10 @@ func (a *app) explainFolder(dir string, c *choice) error {
 		return err
 	}
 	p, stories := a.page(), newPage(a.out)
+	chosen = slices.DeleteFunc(chosen, func(i int) bool { return stored.Plan.Points[stored.Runs[i].Point].Scenario.Computed() })
+	if len(chosen) == 0 { // nothing was simulated, so there is no story
+		return cmp.Or(p.Stored(stored, c.verbose), p.Print())
+	}
 	untold, err := stories.Stories(stored, chosen, func(i int) (*trace.Trace, *experiments.Observation, error) {
 		return a.record(stored, i, trace.Options{})
 	})

@@ -135,6 +135,9 @@ func (f *searching) do(name string) error {
 		return err
 	}
 	if f.remark(file); f.most != "" {
+		if err := needsMessages("find --most", chosenVariants(file, f.options.Variant)...); err != nil {
+			return err
+		}
 		if file, err = f.withRates(file, f.options.AssumeRates); err != nil {
 			return err
 		}

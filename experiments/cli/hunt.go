@@ -94,7 +94,7 @@ func (h *hunting) do() error {
 	if file.Variants, err = variantsOf(file, h.variant); err != nil {
 		return err
 	}
-	if err := weighKept(file.Variants, true); err != nil {
+	if err := cmp.Or(needsMessages("hunt", file.Variants...), weighKept(file.Variants, true)); err != nil {
 		return err
 	}
 	path := filepath.Join(cmp.Or(h.into, newFolder(file, "hunt")), present.FoundFile)

@@ -137,6 +137,7 @@ func (r *running) adopt(s *results.Shards) {
 		file.Name = r.name
 	}
 	if r.year != "" {
+		r.instead = r.alternativeTo(file, "sweep", r.name, r.settings)
 		r.warnOfBuilds(s.Builds, s.First.Sweep.Tool)
 		r.remark(file)
 		return

@@ -18,6 +18,7 @@ import (
 	"nines/experiments/internal/platform/cluster"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/theory"
 	"nines/experiments/report"
 	"nines/experiments/results"
@@ -48,9 +49,10 @@ type running struct {
 	folder  *results.Folder
 	lost    error // why a run could not be kept
 
-	years  yearFlags
-	year   string       // these as text; "" unless years are estimated in place of runs
-	groups []year.Group // of the whole study
+	years   yearFlags
+	year    string       // these as text; "" unless years are estimated in place of runs
+	groups  []year.Group // of the whole study
+	instead alternative  // to these years
 
 	merged    *results.Shards // what a merge has read
 	shardDirs []string        // and from where
@@ -75,7 +77,7 @@ func (r *running) resultFlags(command *cobra.Command, work string) {
 	flags.VarP(folderFlag(&r.into), "out", "o", "save the results in this folder, which must be empty or new")
 	flags.BoolVar(&r.resume, "resume", false, "resume an interrupted "+work+" in the folder given by -o")
 	r.declareJUnit(flags, &r.junit, "the expectations")
-	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, or a fault never occurred; in a yearly sweep, exit with code 3 if a configuration has no estimate")
+	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, or a fault never occurred; exit with code 3 if a yearly or computed configuration has no estimate")
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress and no remarks on standard error, only warnings")
 	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print all measures, verdicts and details")
@@ -374,7 +376,11 @@ func (r *running) strictly(result *run.Result) *run.Result {
 // judge sets the exit code, and writes the file of --junit.
 func (r *running) judge(result *run.Result, folder string) error {
 	t := report.Count(result)
-	r.code = codeFor(t.Failed, t.Undecided+int64(len(result.Unanswered())))
+	undecided := t.Undecided + int64(len(result.Unanswered()))
+	if result.Strict {
+		undecided += int64(len(report.Caveats(result).Only(caveat.NoEstimate)))
+	}
+	r.code = codeFor(t.Failed, undecided)
 	if r.junit.path == "" {
 		return nil // the document of a large study is costly
 	}

@@ -78,7 +78,7 @@ func (w *spofExecution) do(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := w.folder.choose(file, "spof"); err != nil {
+	if err := cmp.Or(needsMessages("spof", chosenVariants(file, w.variant)...), w.folder.choose(file, "spof")); err != nil {
 		return err
 	}
 	w.printRemarks(file, present.RemarksWithoutWindow(file))

@@ -110,6 +110,9 @@ func (r *running) size() string {
 	if r.year != "" {
 		return words.Count(points, "configuration") + " in " + words.Count(len(r.groups), "group") + ", with a simulation limit of " + sim.FormatDuration(r.years.budget) + " in total. The configurations of a group share their simulations of failure modes."
 	}
+	if p.Computed() {
+		return words.Count(points, "configuration") + ", each computed once without a run."
+	}
 	text := words.Count(points, "configuration") + ", " + words.Count(p.Replications, "run") + " each: " + words.Count(points*p.Replications, "run")
 	if p.Precision.Wanted() {
 		text += ", or up to " + words.Count(points*p.Precision.AtMost, "run") + " until " + p.File.Study.Primary + " is precise enough"

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -39,6 +40,7 @@ type yearly struct {
 	spend    bool // the whole budget, even if the answer is clear before
 
 	assumeRates bool
+	instead     alternative
 }
 
 func (a *app) newYearly() *yearly {
@@ -135,9 +137,14 @@ func (y *yearly) do(name string) error {
 	if err != nil {
 		return err
 	}
+	if err := needsMessages("year", chosenVariants(file, y.variant)...); err != nil {
+		return err
+	}
 	if file, err = y.withRates(file, y.assumeRates); err != nil {
 		return err
 	}
+	y.instead = y.alternativeTo(file, "run", name, y.settings)
+	y.options.GiveUp = y.instead.giveUp(y.spend)
 	variants, err := y.prepare(file, "year")
 	if err != nil {
 		return err
@@ -166,15 +173,26 @@ func (y *yearly) do(name string) error {
 		out.Results = y.folder.dir
 	}
 	lost = cmp.Or(lost, y.junit.write(out.Expectations()))
+	return cmp.Or(y.answer(out, figure), lost)
+}
+
+// answer prints the years, and another way to an answer if one of them has no estimate.
+func (y *yearly) answer(out present.AllYears, figure string) error {
+	lacksEstimate := func(one present.OneYear) bool { return present.LacksEstimate(one.Result) }
+	if !slices.ContainsFunc(out.All(), lacksEstimate) {
+		y.instead = ""
+	}
 	if y.json {
-		return cmp.Or(y.document(out), lost)
+		y.warnOf(y.instead)
+		return y.document(out)
 	}
 	page := newPage(y.out)
 	out.Tell(page)
 	if out.Results != "" {
 		page.Line("\nfigure  %s\nreport  %s", figure, filepath.Join(out.Results, present.PageFile))
 	}
-	return cmp.Or(page.Print(), lost)
+	y.instead.tell(page)
+	return page.Print()
 }
 
 // estimateAll divides the budget among the variants, and chooses the exit code.
@@ -205,7 +223,7 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 			y.code = Interrupted
 			return all, nil
 		case err != nil:
-			return nil, yearError(err, s, len(variants))
+			return nil, y.instead.after(yearError(err, s, len(variants)))
 		}
 		y.judge(one)
 		all = append(all, one)

@@ -79,11 +79,14 @@ func Paired(m experiments.Expression, first, second []experiments.Quantity) stat
 	return c
 }
 
-// Computed compares two metrics of which at least one is not from the runs: chances by
-// their difference, mean times between failures by their quotient.
+// Computed compares two metrics of which at least one is not from the runs: mean times
+// between failures by their quotient, and all others by their difference.
 func Computed(first, second run.Metric) stats.Comparison {
-	if first.Expression.Unit() == experiments.Chance {
-		return stats.Apart(first.Interval, second.Interval, run.Confidence)
+	apart := stats.Apart(first.Interval, second.Interval, run.Confidence)
+	unit := first.Expression.Unit()
+	hasLogarithms := unit == experiments.Between || first.Interval.Low > 0 && second.Interval.Low > 0
+	if unit == experiments.Chance || !hasLogarithms {
+		return apart
 	}
 	through := func(f func(float64) float64, i stats.Interval) stats.Interval {
 		i.Value, i.Low, i.High = f(i.Value), f(i.Low), f(i.High)
@@ -91,6 +94,9 @@ func Computed(first, second run.Metric) stats.Comparison {
 	}
 	c := stats.Apart(through(dist.Log, first.Interval), through(dist.Log, second.Interval), run.Confidence)
 	c.Difference = through(dist.Exp, c.Difference)
+	if unit != experiments.Between { // intervals that span decades are tested by their logarithms
+		c.Difference = apart.Difference
+	}
 	return c
 }
 

@@ -77,7 +77,11 @@ func (c *Comparison) collapses() (sentences []string) {
 }
 
 // idle tells whether a measure shows no difference, and was not chosen to show one.
-func (c *Comparison) idle(m Measure) bool { return !m.differs() && (!m.IsPrimary || len(c.Points) > 1) }
+// One that lacks an estimate is shown, because it may well differ.
+func (c *Comparison) idle(m Measure) bool {
+	isWithheld := m.A.Withheld()+m.B.Withheld() != ""
+	return !m.differs() && !isWithheld && (!m.IsPrimary || len(c.Points) > 1)
+}
 
 // differs tells whether a difference is no chance, or the same in all runs.
 func (m Measure) differs() bool {
@@ -221,6 +225,9 @@ func (s Side) title() string {
 		if name := s.Result.Variants[s.points[0]].Name(); name != "" {
 			what += ", " + name
 		}
+	}
+	if s.Result.Computed() {
+		return fmt.Sprintf("%s; computed with seed %d", what, s.Result.Seed)
 	}
 	return fmt.Sprintf("%s; seed %d, %s", what, s.Result.Seed, words.Count(s.Result.Replications, "run"))
 }
@@ -444,6 +451,9 @@ func (c *Comparison) pairing() (notes []string) {
 
 // paired says whether the runs of both sides met the same delays and faults.
 func (c *Comparison) paired() string {
+	if c.A.Result.Computed() && c.B.Result.Computed() {
+		return "The values are computed, and are compared by their confidence intervals."
+	}
 	if !c.Paired {
 		return fmt.Sprintf("Unpaired, n = %d and %d: the seeds differ, and so do delays and faults. Use the same seed for both to detect a difference with fewer runs.",
 			c.A.Result.Replications, c.B.Result.Replications)

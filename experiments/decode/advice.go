@@ -14,7 +14,7 @@ import (
 
 // advise gives a file its caveats and remarks, but for those about recorded values.
 func (d *decoder) advise(f *experiments.File, more caveat.List) {
-	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, judge.MissingCalls(f.Variants...), guessWarning(f))
+	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, judge.MissingCalls(f.Variants...), guessWarning(f), d.omissionCaveats(f))
 	f.Remarks = slices.Concat(rangeRemarks(f), d.strayLabels, f.Caveats.Warnings())
 }
 
@@ -23,6 +23,9 @@ func (d *decoder) advise(f *experiments.File, more caveat.List) {
 func advice(f *experiments.File) caveat.List {
 	a := adviser{advised: make(map[string]bool)}
 	for _, s := range f.Scenarios() {
+		if s.Computed() { // the advice is about runs, and a computation refuses what it cannot honour
+			continue
+		}
 		a.scenario = s
 		for _, p := range s.Systems {
 			a.ask("systems."+p.Name, p.Options)

@@ -15,6 +15,7 @@ import (
 	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/param"
 )
 
@@ -153,6 +154,10 @@ type decoder struct {
 	preset  map[string]*document.Node // what presets give in that variant, by path
 	copies  map[*document.Node]bool   // the parts that fill has made, and may change
 
+	omitted    omissions            // by computed variants
+	ofComputed []experiments.Figure // their usual figures
+	hasFigures bool                 // the file has a list of figures
+
 	strayLabels []string // warnings of labels whose names seem misspelt
 	pointScopes []string // the scopes of errors that are points, not variants
 
@@ -227,9 +232,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 	d.flawed = d.Reports() > before
 	d.report(s, window.report)
 	usual := max(0, len(s.Measures)-len(s.Asked)) // those of many systems must leave room for the author's
-	if asked.primary != nil {
-		d.primary = d.measured(s, asked.primary).Text
-	}
+	named := slices.Concat(s.Asked, d.readPrimary(s, asked.primary))
 	for _, n := range d.List(asked.expect) {
 		d.expectation(s, n)
 	}
@@ -240,11 +243,31 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 	if len(s.Measures)-usual > measuresMax {
 		d.Errorf(parts.measure, "%d measures are too many: at most %d", len(s.Measures)-usual, measuresMax)
 	}
-	if d.Err() == nil {
+	switch {
+	case d.Err() != nil:
+	case s.Computed():
+		d.narrow(s, named)
+		d.forRunning(func() { d.checkComputed(s, tree) })
+	default:
 		d.followWork(s)
 		d.forRunning(func() { d.weigh(s, tree) })
 	}
 	return s
+}
+
+// readPrimary returns the primary measure, if a right one is named.
+func (d *decoder) readPrimary(s *experiments.Scenario, n *document.Node) []experiments.Expression {
+	if n == nil {
+		return nil
+	}
+	e := d.measured(s, n)
+	if e.Measure == nil {
+		return nil
+	}
+	if !computed.LeavesOut(s, e) {
+		d.primary = e.Text
+	}
+	return []experiments.Expression{e}
 }
 
 func keys(n *document.Node) []string { return course.Keys(n) }

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/present/activity"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -38,6 +39,10 @@ func (d *decoder) draw(s *experiments.Scenario) {
 // drawAll reads the measures that a text means, and draws them.
 func (d *decoder) drawAll(s *experiments.Scenario, k *sketch, n *document.Node, names *[]string) {
 	for _, e := range d.meant(s, k, n) {
+		if computed.LeavesOut(s, e) {
+			k.isNarrowed = true
+			continue
+		}
 		if err := k.add(s, e, names); err != nil {
 			d.Errorf(k.node, "%w", err)
 		}

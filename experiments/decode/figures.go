@@ -2,6 +2,7 @@ package decode
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -24,6 +25,8 @@ type sketch struct {
 	units  []experiments.Unit // of what y means
 	xUnits []experiments.Unit // and x, if it is a measure
 	usual  bool               // nobody asked for it: it is drawn where it can be
+
+	isNarrowed bool // a computed variant lacks one of its measures
 }
 
 // What figures may ask for.
@@ -37,6 +40,7 @@ const (
 // sketches reads which figures are asked for, or else thinks of some.
 func (d *decoder) sketches(n *document.Node, s *draft) {
 	items := d.List(n)
+	d.hasFigures = n != nil
 	if n == nil {
 		items = usualFigures(s)
 	}
@@ -277,10 +281,23 @@ func texts(n *document.Node) (all []string) {
 
 // figures returns what is drawn of the variants that were read.
 func (d *decoder) figures() (figures []experiments.Figure) {
-	for _, k := range d.drawn {
-		if len(k.Y) > 0 {
-			figures = append(figures, k.Figure)
+	isOwn := false
+	for i, k := range d.drawn {
+		lacksAnAxis := len(k.Y) == 0 || k.isNarrowed && k.kind.needs == needPair && len(k.Against) == 0
+		switch {
+		case !lacksAnAxis:
+			figures, isOwn = append(figures, k.Figure), isOwn || !k.usual
+		case k.isNarrowed && !k.usual:
+			d.omitted.figures = words.Once(d.omitted.figures, strconv.Itoa(i+1))
 		}
 	}
-	return figures
+	wantsNone := len(d.drawn) == 0 && d.hasFigures
+	if isOwn || wantsNone {
+		return figures
+	}
+	// The usual figure of the primary measure may be among those of the computed ones.
+	isComputed := func(f experiments.Figure) bool {
+		return slices.ContainsFunc(d.ofComputed, func(c experiments.Figure) bool { return slices.Equal(c.Y, f.Y) })
+	}
+	return slices.Concat(d.ofComputed, slices.DeleteFunc(figures, isComputed))
 }

@@ -30,14 +30,14 @@ func (d *decoder) loads(s *experiments.Scenario, n *document.Node) {
 		}
 		l := d.load(s, entry, path)
 		s.Loads = append(s.Loads, l)
-		if expected <= experiments.GatheredMax {
+		if expected <= experiments.GatheredMax && !s.Computed() {
 			expected += l.Expected()
 			d.atMost(entry.Key, expected, experiments.GatheredMax, "operations")
 		}
 	}
 	d.wrongLoad = d.Reports() > before
 	busy := func(p experiments.Placed) bool { return len(p.Kind.Usual) > 0 } // also when nobody calls it
-	if len(d.named.loads) == 0 && len(s.Systems) > 0 && !slices.ContainsFunc(s.Systems, busy) {
+	if len(d.named.loads) == 0 && len(s.Systems) > 0 && !s.Computed() && !slices.ContainsFunc(s.Systems, busy) {
 		d.Errorf(cmp.Or(n, s.Resolved), "a scenario needs at least one workload under `load`: a %s does nothing unless it is called", s.Systems[0].Kind.Kind)
 	}
 }

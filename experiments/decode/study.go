@@ -92,6 +92,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	d.labelAxes(f, &s.grid)
 	d.size(f, s)
 	d.checkViews(f.Study.Axes)
+	d.ofComputed = computedFigures(f, &s.grid)
 	f.Figures = d.figures()
 	d.mutants(f, tree, top.mutant, s)
 	return f
@@ -229,6 +230,9 @@ func (d *decoder) precision(f *experiments.File, n *document.Node) {
 		return
 	}
 	i := slices.IndexFunc(f.Variants[0].Measures, func(e experiments.Expression) bool { return e.Text == d.primary })
+	if i < 0 && f.Variants[0].Computed() { // it has left the primary measure out, and makes no runs
+		return
+	}
 	if i < 0 {
 		d.Report(n, "`precision` applies to the primary measure, but the study has none", "name the primary measure, as in primary: yield(left)")
 		return

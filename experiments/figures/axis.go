@@ -62,8 +62,9 @@ func (p *picture) quantity(measures []experiments.Expression, mayFail bool) char
 	u := measures[0].Unit()
 	q := chart.Quantity{Label: p.headline(measures), TableLabel: label(measures), Dimension: axes.DimensionOf(u), Goal: p.goal(measures)}
 	hasOffered := slices.ContainsFunc(measures, func(m experiments.Expression) bool { return m.Measure.Offered })
+	isTinyShare := u == experiments.Share && p.rare(measures) // an axis of nines would have it at 0 %
 	switch {
-	case p.Kind == experiments.FigureNines:
+	case p.Kind == experiments.FigureNines && !isTinyShare:
 		q.Failing, q.Usual = true, axes.Nines
 	case p.rare(measures):
 		q.IsRare = true
@@ -78,6 +79,8 @@ func (p *picture) quantity(measures []experiments.Expression, mayFail bool) char
 		q.TableLabel = "share of " + q.TableLabel
 	case u == experiments.Recovery:
 		q.Edge = p.style.Rename(p.say("no end observed"))
+	case p.Computed():
+		q.Edge = p.style.Rename(p.say("exactly 0"))
 	case u == experiments.Share && !hasOffered:
 		q.Edge = p.style.Rename(p.say("in all runs"))
 	}

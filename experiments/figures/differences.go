@@ -118,6 +118,9 @@ func (p *picture) difference(d differing, of int) {
 	if unit == experiments.Recovery {
 		s.caption = []string{"Percentiles are pooled over all runs."}
 	}
+	if p.Computed() {
+		s.caption, s.runs, s.hasSpread = nil, 0, true
+	}
 	if of > 1 {
 		s.caption = append(s.caption, fmt.Sprintf("Significance is adjusted for %d comparisons (Holm).", of))
 	}

@@ -126,6 +126,10 @@ func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis
 		}
 	}
 	figure.Y = y.Axis
+	isNotZero := func(e plots.Estimate) bool { return e.Value > 0 }
+	if p.Computed() && y.Scale == plots.Linear && y.Range.From == nil && !slices.ContainsFunc(all, isNotZero) {
+		figure.Y.Range.From = new(0.0) // a flat line would stand in the middle, above negative rates
+	}
 	figure.References = atMarks(traces, func(m mark) float64 { return y.Drawn(plots.Estimate{Value: p.reference(m, q)}).Value })
 	if q.Failing && measures[0].Unit() != experiments.Chance {
 		figure.RunBounds = atMarks(traces, p.runBound)
@@ -151,10 +155,11 @@ func atMarks(traces []trace, number func(mark) float64) (all [][]float64) {
 	return all
 }
 
-// has tells whether some run has a value for a mark.
+// has tells whether some run has a value for a mark, or a computation withholds one. The legend then
+// still names its line.
 func (a *artist) has(m mark) bool {
-	_, ok := a.Variants[m.point].Metric(m.measure.Text)
-	return ok
+	metric, ok := a.Variants[m.point].Metric(m.measure.Text)
+	return ok || metric.Withheld() != ""
 }
 
 // reference returns what the scenario's first formula for a measure gives at a point, or NaN.
@@ -191,7 +196,8 @@ func (p *picture) goal(measures []experiments.Expression) (goal float64) {
 				continue
 			}
 			// Lessons also expect that a poor design stays poor. That is no goal.
-			if !strings.HasPrefix(x.Relation, ">") || goal != 0 && x.Value != goal {
+			isGoal := strings.HasPrefix(x.Relation, ">") || p.Computed() && strings.HasPrefix(x.Relation, "<")
+			if !isGoal || goal != 0 && x.Value != goal {
 				return 0
 			}
 			goal = x.Value
@@ -209,7 +215,10 @@ func (p *picture) value(s *sheet, m mark, q chart.Quantity) (plots.Estimate, boo
 	s.methods = append(s.methods, metric.Interval.How())
 	i := metric.ByRuns()
 	if metric.Computed { // the runs are not behind it, so only the table counts them
-		s.runs, i.N = 0, cmp.Or(i.N, p.Replications)
+		s.runs = 0
+	}
+	if metric.Computed && !p.scenario(m.point).Computed() {
+		i.N = cmp.Or(i.N, p.Replications)
 	}
 	s.hasSpread = s.hasSpread || !metric.Computed || !metric.Exact
 	if q.Failing && m.measure.Unit() != experiments.Chance {

@@ -126,7 +126,9 @@ func (s *Search) addTrials(c *Candidate, written []*document.Node) {
 		if yearly != nil && hasQuota(c.File.Variants[0]) {
 			yearly.quota = s.steadyLoad(c.File, s.goals[i], written[i])
 		}
-		if g := s.goals[i]; g.Yearly {
+		if g := s.goals[i]; simulated.Variants[0].Computed() { // there is no long run to check
+			t = runs
+		} else if g.Yearly {
 			t = yearly
 		} else if yearly != nil {
 			t, runs.drains = &checked{byRuns: runs, longRun: yearly}, true

@@ -5,7 +5,11 @@ import (
 	"slices"
 
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/report"
+	"nines/experiments/run"
+	"nines/sim/words"
 )
 
 // This file collects the caveats of a search: reasons why its result may be wrong or incomplete. A
@@ -76,4 +80,16 @@ func (c *Candidate) whyWithheld(verdict Status) string {
 		return cmp.Or(judge.WhyNotJudged(s), judge.WhyNoAllClear(s))
 	}
 	return judge.WhyNotJudged(s)
+}
+
+// remarkBeside gives the measures without which those of a computed scenario mislead, because no goal
+// need name them.
+func (e *Estimate) remarkBeside(v *run.Variant) {
+	for _, text := range computed.Beside(v.Scenario) {
+		m, ok := v.Metric(text)
+		if ok {
+			value, _, _ := report.Told(m)
+			e.remark(caveat.About(caveat.Beside, text, words.Capital(m.Expression.Clause(value))))
+		}
+	}
 }

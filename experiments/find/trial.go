@@ -202,12 +202,19 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	}
 	plan.Confidence = confidence
 	m := r.Variants[0].Metrics[i]
+	if reason := m.Withheld(); reason != "" { // the candidate may be the best, so it stays undecided
+		t.metric = m
+		e = Estimate{Interval: stats.Interval{High: g.highest(), Method: judge.NoValue}, Computed: true, final: true, work: runWork}
+		e.bounds, e.Why = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}, caveat.About(caveat.NoEstimate, g.Expression.Text, reason, "").String()
+		return e, nil
+	}
 	none := m.Runs == 0 || math.IsNaN(m.Interval.Value)
 	if none && m.Unknown == 0 {
 		return e, refusal{noValue{n, g.Expression.Text}}
 	}
 	e = Estimate{Interval: m.Interval, bounds: plan.SumUp(r.Runs).Variants[0].Metrics[i].Interval, work: int64(r.Events) + n*runWork}
 	if t.metric, e.Computed = m, m.Computed; m.Computed {
+		e.remarkBeside(&r.Variants[0])
 		return e, nil
 	}
 	e.N = n

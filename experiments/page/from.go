@@ -82,19 +82,24 @@ func From(s Source) (*Page, error) {
 
 func facts(s Source) []Fact {
 	r := s.Result
+	before := []Fact{
+		{"scenario", r.File.BaseName()},
+		{"hash of the scenario", document.Hash(r.File.Tree)},
+		{"seed", strconv.FormatUint(r.Seed, 10)},
+	}
+	if r.Computed() {
+		return append(before, Fact{"digest of the computed values", report.Digest(r.Digest).String()}, Fact{"made by", s.Tool})
+	}
 	size := strconv.FormatInt(r.Replications, 10) + " of each variant"
 	if r.Study {
 		size = fmt.Sprintf("%d of each of %s", r.Replications, words.Count(len(r.Variants), "configuration"))
 	}
-	return []Fact{
-		{"scenario", r.File.BaseName()},
-		{"hash of the scenario", document.Hash(r.File.Tree)},
-		{"seed", strconv.FormatUint(r.Seed, 10)},
+	return append(before, []Fact{
 		{"runs", size},
 		{"digest of all runs", report.Digest(r.Digest).String()},
 		{"events", strconv.FormatUint(r.Events, 10)},
 		{"made by", s.Tool},
-	}
+	}...)
 }
 
 // commands are typed in the results folder.
@@ -103,12 +108,17 @@ func commands(r *run.Result) []Command {
 	if r.Study {
 		again = fmt.Sprintf("nines sweep scenario.yaml --seed %d", r.Seed)
 	}
-	return []Command{
+	checks := []Command{
 		{"In the results folder, repeat every run and compare it with the stored run, event by event", "nines replay ."},
 		{"Show the timeline of a run", "nines explain ."},
+	}
+	if r.Computed() {
+		checks = []Command{{"In the results folder, compute the values again and compare them with the stored ones", "nines replay ."}}
+	}
+	return append(checks, []Command{
 		{"Draw the figures again, from the numbers in the folder", "nines plot ."},
 		{"Run the scenario again, for example after editing it", again},
-	}
+	}...)
 }
 
 func expectations(r *run.Result) (all []Expectation) {
@@ -173,6 +183,9 @@ const toldMax = 1_000_000
 // tell adds the diagram and the story of one run.
 func (p *Page) tell(s Source) error {
 	r := s.Result
+	if r.Variants[0].Scenario.Computed() { // there is no run to tell of
+		return nil
+	}
 	v, one, rule, broken := report.MostTelling(r)
 	if !broken {
 		v, one = &r.Variants[0], r.Runs[0]

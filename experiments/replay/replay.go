@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/nodes"
@@ -94,6 +95,9 @@ func (v *verifier) again(i int) (found *Divergence) {
 			found = d
 		}
 	}()
+	if d.Point.Scenario.Computed() {
+		return v.computeAgain(d)
+	}
 	o := sim.Options{Seed: v.stored.Plan.Seed, Replication: uint64(r.Replication), Interrupted: v.Interrupted}
 	if v.trails[i] != nil {
 		o.Trail = v.trails[i].Follow()
@@ -116,6 +120,23 @@ func (v *verifier) again(i int) (found *Divergence) {
 			return nil
 		}
 	}
+	return d
+}
+
+// computeAgain is again for a computed point, whose first run has the digest of its values.
+func (v *verifier) computeAgain(d *Divergence) *Divergence {
+	if d.Run.Replication > 0 {
+		return nil
+	}
+	o, err := computed.Compute(d.Point.Scenario, v.stored.Plan.Seed, v.Interrupted)
+	if err != nil {
+		d.Failure = err
+		return d
+	}
+	if o.Digest == d.Run.Digest {
+		return nil
+	}
+	d.Digest = o.Digest
 	return d
 }
 

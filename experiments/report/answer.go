@@ -173,7 +173,11 @@ func (a *answer) heading() {
 	}
 	a.gap()
 	a.say("%s", cmp.Or(r.File.Title, r.File.Name))
-	a.line("%s", a.style.paint(dim, fmt.Sprintf("%s, seed %d, %s events", size, r.Seed, words.Grouped(r.Events))))
+	facts := fmt.Sprintf("%s, seed %d, %s events", size, r.Seed, words.Grouped(r.Events))
+	if r.Computed() {
+		facts = fmt.Sprintf("%s, computed with seed %d", words.Count(len(r.Variants), what), r.Seed)
+	}
+	a.line("%s", a.style.paint(dim, facts))
 }
 
 // changed says how a shipped scenario was changed: what its author expects of it may
@@ -208,9 +212,12 @@ func (a *answer) closing(c Closing) {
 	if c.Again != "" {
 		a.whole(label("rerun") + c.Again)
 	}
-	size := words.Count(len(a.result.Runs), "run")
-	if t := Count(a.result); t.All() > 0 {
-		size += fmt.Sprintf("; %d of %s met", t.Met, words.Count(t.All(), "expectation"))
+	digest := fmt.Sprintf("%v (event hash) of %s", Digest(a.result.Digest), words.Count(len(a.result.Runs), "run"))
+	if a.result.Computed() {
+		digest = fmt.Sprintf("%v (hash of the computed values)", Digest(a.result.Digest))
 	}
-	a.line("%s%s", label("digest"), a.language.Text(fmt.Sprintf("%v (event hash) of %s", Digest(a.result.Digest), size)))
+	if t := Count(a.result); t.All() > 0 {
+		digest += fmt.Sprintf("; %d of %s met", t.Met, words.Count(t.All(), "expectation"))
+	}
+	a.line("%s%s", label("digest"), a.language.Text(digest))
 }

@@ -19,7 +19,7 @@ func Caveats(r *run.Result) caveat.List {
 		return slices.Concat(run.Caveats(r.Of(i)...), judge.RangesAtMiddle(s), judge.Unmodelled(s))
 	})
 	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
-	return slices.Concat(all, unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
+	return slices.Concat(all, withheld(r), unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
 }
 
 // acrossVariants joins the caveats of each variant or point.
@@ -29,13 +29,19 @@ func acrossVariants(r *run.Result, of func(variant int) caveat.List) caveat.List
 	for i := range r.Variants {
 		names, lists = append(names, short(&r.Variants[i])), append(lists, of(i))
 	}
-	return caveat.Across(names, lists)
+	all := caveat.Across(names, lists)
+	if r.Computed() { // the answers of releases name each point
+		for i := range all {
+			all[i].Where = byVariant(r, all[i].Where)
+		}
+	}
+	return all
 }
 
 // unreached names the systems that no load reaches. Variants stand side by side here, and one may
 // bypass a system on purpose, so that is only noted below the table.
 func unreached(r *run.Result) caveat.List {
-	if r.File.Unrepeatable != nil {
+	if r.File.Unrepeatable != nil || r.Computed() {
 		return nil
 	}
 	var scenarios []*experiments.Scenario
@@ -75,7 +81,7 @@ func longRunCommand(r *run.Result) string {
 
 // differences returns those from real products that runs have met. Each names its variants, unless all have met it.
 func differences(r *run.Result) []string {
-	return acrossVariants(r, func(i int) caveat.List { return run.Caveats(r.Of(i)...) }).Strings()
+	return acrossVariants(r, func(i int) caveat.List { return run.Caveats(r.Of(i)...).Only(caveat.Difference) }).Strings()
 }
 
 // with names a variant or a point, if there are several.

@@ -39,11 +39,12 @@ func (a *answer) columns() []column {
 		columns[i].head, columns[i].sub = columns[i].headings(oneFault)
 	}
 	leads, hidden := a.leading(columns), Unfulfilled(a.result) != ""
+	beside := a.beside()
 	order := func(c column) int {
 		if leads(c) {
 			return 0
 		}
-		if hidden && (judge.IsFulfilled(c.expression) || c.expression.Measure.Name == "yield") {
+		if slices.Contains(beside, c.expression.Text) || hidden && (judge.IsFulfilled(c.expression) || c.expression.Measure.Name == "yield") {
 			return 1
 		}
 		return 2

@@ -213,6 +213,9 @@ func (a *answer) compared(primary experiments.Expression) string {
 		}
 		groups[k].names = append(groups[k].names, quoted(v))
 	}
+	if len(groups) == 0 && a.result.Computed() {
+		return "There is no estimate of " + primary.Text + "."
+	}
 	if len(groups) == 0 {
 		return "No run has a value of " + primary.Text + "."
 	}

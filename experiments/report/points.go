@@ -64,6 +64,11 @@ func (a *answer) points() {
 	a.pointsNote(slices.ContainsFunc(a.result.Variants, doubtful), narrow)
 	a.remarks(func(e experiments.Expression) bool { return e.Text == primary.Text })
 	a.glossary.offset, a.glossary.measures = a.Len(), []experiments.Expression{primary}
+	for _, c := range a.columns() {
+		if slices.Contains(a.besidePrimary(), c.expression.Text) {
+			a.glossary.measures = append(a.glossary.measures, c.expression)
+		}
+	}
 }
 
 // pointsTable renders the table of points; a narrow one names an axis by the
@@ -71,7 +76,7 @@ func (a *answer) points() {
 func (a *answer) pointsTable(primary experiments.Expression, narrow bool) string {
 	t := NewTable()
 	head := table.Row{""}
-	for _, c := range a.result.Variants[0].Coordinates {
+	for _, c := range a.tabled(&a.result.Variants[0]) {
 		name := ShortPath(c.Path)
 		if narrow {
 			name = name[strings.LastIndexByte(name, '.')+1:]
@@ -79,15 +84,23 @@ func (a *answer) pointsTable(primary experiments.Expression, narrow bool) string
 		head = append(head, name)
 	}
 	texts := len(head)
-	if head = append(head, primary.Text); !narrow {
+	beside := a.besidePrimary()
+	switch head = append(head, primary.Text); {
+	case narrow:
+	case a.result.Computed():
+		head = append(head, "95% CI")
+	default:
 		head = append(head, "95% CI", "n")
+	}
+	for _, measure := range beside {
+		head = append(head, measure)
 	}
 	t.AppendHeader(head)
 	for i := range a.result.Variants[:min(len(a.result.Variants), pointsShown)] {
 		v := &a.result.Variants[i]
 		for _, m := range v.Metrics {
 			if m.Expression.Text == primary.Text {
-				t.AppendRow(a.point(v, m, narrow))
+				t.AppendRow(append(a.point(v, m, narrow), a.values(v, beside)...))
 			}
 		}
 	}
@@ -113,10 +126,10 @@ func (a *answer) kept(v *run.Variant) string {
 // point is the row of a point.
 func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 	row := table.Row{strings.TrimSpace(a.kept(v) + " " + v.Scenario.Name)}
-	for _, c := range v.Coordinates {
+	for _, c := range a.tabled(v) {
 		row = append(row, c.Text)
 	}
-	c := ScaleFor(m)
+	c := a.pointScale(m)
 	interval, value := strings.TrimSpace(c.ends(m)), c.with(c.value(m))
 	_, sign, bound := c.bounded(m)
 	switch {
@@ -130,9 +143,14 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 	if narrow {
 		return append(row, value)
 	}
+	if m.Computed && m.Exact {
+		interval = "exact"
+	}
 	switch {
+	case a.result.Computed():
+		return append(row, value, interval)
 	case m.Computed && m.Exact:
-		return append(row, value, "exact", "")
+		return append(row, value, interval, "")
 	case m.Computed:
 		return append(row, value, interval, strconv.FormatInt(m.Samples(), 10))
 	}
@@ -142,7 +160,10 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 // pointsNote says what the numbers are, and how many were left out.
 func (a *answer) pointsNote(doubtful, narrow bool) {
 	legend := "CI: confidence interval; n: sample size"
-	if narrow {
+	switch {
+	case a.result.Computed(): // its method is named with its interval
+		legend = ""
+	case narrow:
 		legend = a.style.glyphs().plusMinus + " and [ ]: 95% CI"
 	}
 	if gloss, ok := glosses[a.primary().Measure.Name]; ok {
@@ -157,7 +178,7 @@ func (a *answer) pointsNote(doubtful, narrow bool) {
 	open := func(v run.Variant) bool {
 		return a.kept(&v) == a.style.mark(run.Undecided) && !slices.ContainsFunc(v.Expectations, func(x run.Expectation) bool { return a.lacksEvidence(&v, x) })
 	}
-	if slices.ContainsFunc(a.result.Variants, open) {
+	if slices.ContainsFunc(a.result.Variants, open) && !a.result.Computed() {
 		notes = append(notes, a.style.glyphs().undecided+": undecided, more runs may decide it")
 	}
 	if a.isCensored(a.primary()) {
@@ -166,11 +187,18 @@ func (a *answer) pointsNote(doubtful, narrow bool) {
 	if doubtful {
 		notes = append(notes, "some CIs may be too narrow")
 	}
-	if p := a.result.File.Study.Precision; p.Wanted() && a.result.Replications >= p.AtMost {
+	if p := a.result.File.Study.Precision; p.Wanted() && a.result.Replications >= p.AtMost && !a.result.Computed() {
 		notes = append(notes, "some CIs may be wider than requested: the limit on runs was reached")
 	}
 	if left := len(a.result.Variants) - pointsShown; left > 0 {
-		notes = append(notes, words.Count(left, "more configuration")+": see -v or runs.csv")
+		file := "runs.csv"
+		if a.result.Computed() { // its runs have no values
+			file = "points.csv"
+		}
+		notes = append(notes, words.Count(left, "more configuration")+": see -v or "+file)
+	}
+	if left := len(a.columns()) - 1 - len(a.besidePrimary()); left > 0 && a.result.Computed() {
+		notes = append(notes, "-v shows "+words.Count(left, "more measure"))
 	}
 	a.wrapped(strings.Join(notes, "; "))
 }

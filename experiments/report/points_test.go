@@ -33,7 +33,8 @@ func TestVerdictsHaveTheirBounds(t *testing.T) {
 		{kept(0, 0), "one -  0", "no value  "},
 	} {
 		var cells []string
-		for _, cell := range (&answer{}).point(&run.Variant{Scenario: &experiments.Scenario{Name: "one"}}, c.of, false) {
+		r := &run.Result{Variants: []run.Variant{{Scenario: &experiments.Scenario{Name: "one"}}}}
+		for _, cell := range (&answer{result: r}).point(&r.Variants[0], c.of, false) {
 			cells = append(cells, cell.(string))
 		}
 		if row := strings.Join(cells, " "); row != c.row {

@@ -18,11 +18,12 @@ import (
 // behind them. Numbers come in the unit's base: shares are fractions of one,
 // spans nanoseconds.
 type Scale struct {
-	Factor float64
-	Unit   string // with a blank before it where one belongs there
-	share  bool   // 0 and 1 are walls, and what is near them is told apart from them
-	powers bool   // chances that lie orders of magnitude apart: those below 1 % have an exponent
-	extra  int    // digits beyond the usual ones; see fitted
+	Factor   float64
+	Unit     string // with a blank before it where one belongs there
+	share    bool   // 0 and 1 are walls, and what is near them is told apart from them
+	powers   bool   // chances that lie orders of magnitude apart: those below 1 % have an exponent
+	computed bool   // what is tiny is no rounding error
+	extra    int    // digits beyond the usual ones; see fitted
 }
 
 // ScaleOf chooses the scale for values of a measure up to some size.
@@ -53,14 +54,29 @@ func ScaleOf(m experiments.Expression, largest float64) Scale {
 func ScaleFor(metrics ...run.Metric) Scale {
 	largest := 0.0
 	for _, m := range metrics {
-		if m.Computed && m.Expression.Unit() == experiments.Chance && m.Interval.Value < 0.01 {
-			return Scale{Factor: 1, powers: true}
+		if needsPowers(m) {
+			return Scale{Factor: 1, powers: true, computed: true}
 		}
 		if m.Runs > 0 {
 			largest = max(largest, known(m))
 		}
 	}
-	return ScaleOf(metrics[0].Expression, largest)
+	c := ScaleOf(metrics[0].Expression, largest)
+	c.computed = metrics[0].Computed
+	return c
+}
+
+// needsPowers tells whether a computed chance or share is too small for per cent.
+func needsPowers(m run.Metric) bool {
+	const leastChance, leastShare = 0.01, 1e-4
+	switch unit := m.Expression.Unit(); {
+	case !m.Computed:
+		return false
+	case unit == experiments.Chance:
+		return m.Interval.Value < leastChance
+	default:
+		return unit == experiments.Share && m.Interval.Value < leastShare
+	}
 }
 
 // rare is the largest chance that is printed as it is, not in percent: 5.2e-13.
@@ -140,6 +156,9 @@ func (c Scale) beside(value, half, x float64) string {
 // far smaller than half, or than any chance, is a rounding error.
 func (c Scale) extreme(value, half float64) bool {
 	size := math.Abs(value)
+	if c.computed && size > 0 && size < 1e-4 {
+		return true
+	}
 	if c.powers {
 		return size > 0 && size+half < 0.01
 	}
@@ -210,7 +229,7 @@ func half(m run.Metric) float64 {
 	switch unit := m.Expression.Unit(); {
 	case m.Exact && unit != experiments.Judgement:
 		return 0
-	case !unit.Repeats(): // the ends lie unevenly
+	case !unit.Repeats() || m.Computed: // the ends lie unevenly
 		return finite(near(m.Interval))
 	}
 	return Half(m.Interval)
@@ -286,7 +305,7 @@ func (s Style) cell(c Scale, m run.Metric) string {
 		return ">" + text
 	case m.Expression.Unit().Time() && h > 0 && certain:
 		return c.alone(m, m.Interval.Value, m.Interval.Value/400)
-	case !m.Expression.Unit().Repeats() || lopsided(m.Interval) || c.halfMisleads(m):
+	case !m.Expression.Unit().Repeats() || m.Computed || lopsided(m.Interval) || c.halfMisleads(m):
 		text += c.ends(m)
 	case h > 0:
 		text += s.glyphs().plusMinus + c.fitted(m).beside(m.Interval.Value, h, h)
@@ -311,7 +330,7 @@ func (c Scale) ends(m run.Metric) string {
 // long prints a metric with the ends of its interval: 86.7 % [86.1, 87.3].
 func (c Scale) long(m run.Metric) string {
 	if m.Runs == 0 {
-		return "no value"
+		return noValue(m)
 	}
 	text := atLeast(m) + c.with(c.value(m)) + c.ends(m)
 	least, _, bound := c.bounded(m)
@@ -337,7 +356,7 @@ func (c Scale) long(m run.Metric) string {
 func Told(m run.Metric) (value, low, high string) {
 	c, h := ScaleFor(m), half(m)
 	if decided(m) == 0 {
-		return "no value", "", ""
+		return noValue(m), "", ""
 	}
 	if _, _, bound := c.bounded(m); bound != "" || m.Censored > 0 || atLeast(m) != "" {
 		return c.long(m), "", ""

@@ -100,7 +100,7 @@ const againMax = 1_000_000
 func (a *answer) again(variant int) *experiments.Observation {
 	r := a.result
 	at := int64(variant) * r.Replications
-	if r.File.Unrepeatable != nil || at >= int64(len(r.Runs)) || r.Runs[at].Events > againMax {
+	if r.File.Unrepeatable != nil || r.Variants[variant].Scenario.Computed() || at >= int64(len(r.Runs)) || r.Runs[at].Events > againMax {
 		return nil
 	}
 	o, err := r.Variants[variant].Scenario.Run(sim.Options{Seed: r.Seed})

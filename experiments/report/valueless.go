@@ -27,7 +27,7 @@ func (a *answer) valueless() {
 		for _, m := range r.Variants[i].Metrics {
 			e, asked := m.Expression, slices.ContainsFunc(r.Variants[i].Scenario.Asked, func(e experiments.Expression) bool { return e.Text == m.Expression.Text })
 			switch {
-			case r.HasValue(e) || e.Unit() == experiments.Judgement && !asked, judge.IsFulfilled(e) && !asked:
+			case m.Computed, r.HasValue(e) || e.Unit() == experiments.Judgement && !asked, judge.IsFulfilled(e) && !asked:
 			case isIdle(e) && !isUnknown(r, e):
 				idle = words.Once(idle, e.Args["load"])
 			case !slices.Contains(idle, e.Args["load"]):
@@ -69,6 +69,8 @@ func whyNone(r *run.Result, e experiments.Expression) string {
 	}
 	hasLoad := func(v run.Variant) bool { return len(v.Scenario.Loads) > 0 }
 	switch {
+	case r.Computed():
+		return "there is no estimate"
 	case isUnknown(r, e):
 		return "it is unknown"
 	case isIdle(e):

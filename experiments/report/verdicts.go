@@ -192,6 +192,8 @@ func unexpected(points []run.Variant, brief bool) (asides []string) {
 // found says what came out where that is not what was expected.
 func found(x run.Expectation, m run.Metric) string {
 	switch judged := m.Expression.Unit() == experiments.Judgement; {
+	case m.Withheld() != "":
+		return noValue(m)
 	case judged && x.Not && m.Violated == 0 && m.Holds > 0:
 		most := stats.AtMost(0, m.Holds, run.Confidence)
 		return fmt.Sprintf("%s; up to %.0f%% of runs may have one", Judged(m), most*100)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/nodes/ask"
@@ -30,7 +31,7 @@ func (m *Metric) gaps(q experiments.Quantity) {
 func (m Metric) Waiting() float64 { return float64(m.Open) / max(1, m.cases) }
 
 // Applies tells whether some run has a value of the measure, known or not.
-func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 }
+func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 || m.Computed }
 
 // Untested tells whether the value is unknown in some runs because nearly all work was declined.
 func (m Metric) Untested() bool { return m.obstacle == judge.AllDeclined }
@@ -114,6 +115,8 @@ func (m Metric) verdict(x experiments.Expectation) Status {
 // whyUndecided gives the reason for an undecided expectation, and what would decide it.
 func (m Metric) whyUndecided(x experiments.Expectation) string {
 	switch doubt := m.Doubt(); {
+	case m.Withheld() != "":
+		return "The computation gives no estimate here. More runs will not help."
 	case doubt != "":
 		return doubt
 	case m.Runs == 0 && m.Expression.Measure.Offered && judge.FaultIn(m.Expression) != "":
@@ -140,6 +143,8 @@ func (v *Variant) expect(x experiments.Expectation) Expectation {
 	m := v.Metrics[judged.Metric]
 	if why := judge.WhyNotJudged(v.Scenario); why != "" {
 		judged.Status, judged.Why = Undecided, why
+	} else if computed.LeavesOut(v.Scenario, x.Expression) {
+		judged.Status, judged.Why = Undecided, m.Withheld()
 	} else if judged.Status = m.verdict(x); judged.Status == Undecided {
 		judged.Why = m.whyUndecided(x)
 	}

@@ -144,6 +144,10 @@ func (x *execution) execute(j job) (result outcome) {
 			result = outcome{job: j, err: fmt.Errorf("%v, seed %d, replication %d: panic: %v\n%s", p, x.Plan.Seed, j.replication, thrown, debug.Stack())}
 		}
 	}()
+	if p.Scenario.Computed() {
+		r, err := x.compute(j)
+		return outcome{job: j, run: r, err: err}
+	}
 	world := sim.Options{Seed: x.Plan.Seed, Replication: uint64(j.replication), Interrupted: x.Interrupted}
 	if x.Finished != nil {
 		world.Trail = x.Trail(j.point, j.replication)

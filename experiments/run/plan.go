@@ -36,6 +36,9 @@ func NewPlan(f *experiments.File, o Options) Plan {
 			p.Precision = f.Study.Precision
 		}
 	}
+	if p.Computed() { // every replication would give the same values
+		p.Replications, p.Precision = 1, experiments.Precision{}
+	}
 	p.Followed = p.followed()
 	p.sampled = new(sync.Map)
 	return p

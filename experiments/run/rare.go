@@ -122,11 +122,14 @@ func (r *rarities) sample(how *experiments.Rarity, key any) (w sampled) {
 	return w
 }
 
-// prepare lets the workers sample what SumUp will need, which would otherwise take one
+// prepare lets the workers sample or compute what SumUp will need, which would otherwise take one
 // core and could not be interrupted.
 func (x *execution) prepare() error {
 	return parallel.Each(len(x.Points), x.Workers, func(point int) error {
 		r := rarities{x.Points[point].Scenario, x.Plan.Seed, x.sampled}
+		if r.scenario.Computed() {
+			return x.rows[point][0].recompute(r.scenario, x.Plan.Seed, x.Interrupted)
+		}
 		for i, m := range r.scenario.Measures {
 			if !computable(m) {
 				continue

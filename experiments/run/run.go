@@ -3,6 +3,7 @@ package run
 import (
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/sim"
 )
 
@@ -38,6 +39,8 @@ type Run struct {
 	Differences []string               // their sentences
 	ReadOnly    []string               // loads whose outages are measured, and whose writes were down while reads went on
 	Courses     []Course               // of its loads; a folder keeps them only if some variant has a Collapse
+
+	outcome *computed.Outcome // of replication 0 of a computed scenario; a folder keeps it only as metrics
 }
 
 // Result is everything that came out.

@@ -20,10 +20,10 @@ const DemandBiased = "demand-biased"
 type Metric struct {
 	Expression experiments.Expression
 	Interval   stats.Interval // of a number, and of the share of violated runs of a judgement
-	Runs       int64          // runs that have a value of the measure
+	Runs       int64          // runs that have a value of the measure; the estimate of a computed scenario counts as one
 	Exact      bool           // every run has the same value, and that is all there is to say
 
-	Computed bool   // the interval is not from the runs: it is Exact, or from importance sampling
+	Computed bool   // the interval is not from the runs: it is Exact, sampled in another way, or Withheld
 	Caveat   string // of a computed value, or why it is not computed although the runs have seen too little
 
 	Resolution float64 // by what share of itself the value of a run may be off; 0: it is exact
@@ -162,6 +162,10 @@ func (t Theory) Says() string {
 
 func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 	for i, m := range v.Scenario.Measures {
+		if v.Scenario.Computed() {
+			v.Metrics = append(v.Metrics, computedMetric(v.Scenario, m, &runs[0], how.seed))
+			continue
+		}
 		metric := how.sumUp(m, runs, i)
 		metric.steady(v.Scenario, runs)
 		if m.DemandBiased(v.Scenario) {

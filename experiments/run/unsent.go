@@ -18,6 +18,9 @@ func (r *Result) Unsent() (warnings []string) {
 	var named, sent []string
 	observed := r.Variants[:min(len(r.Variants), observedMax)]
 	for _, v := range observed {
+		if v.Scenario.Computed() {
+			continue
+		}
 		named = append(named, v.Scenario.Topology.Kinds()...)
 		for _, e := range v.Scenario.Measures {
 			if kinds := e.Args["kinds"]; e.Measure.Traffic && kinds != "" {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -16,7 +17,7 @@ type Estimate struct {
 	Value   Text   `json:"value"`
 	Low     string `json:"low"` // of the 95% interval; empty: there is none
 	High    string `json:"high"`
-	Runs    int64  `json:"runs"`
+	Runs    int64  `json:"runs"` // 0 if it is computed
 }
 
 // estimator sums up the runs of the variants that a lesson is about, while others are still made.
@@ -30,7 +31,8 @@ type estimator struct {
 
 const estimatesMax = 8
 
-// newEstimator wants the measures of the conclusion, and the primary one of the variants on screen.
+// newEstimator wants the measures of the conclusion, and the primary one and all computed ones of the
+// variants on screen.
 func newEstimator(file *experiments.File, shown []*experiments.Scenario) *estimator {
 	e := &estimator{file: file, runs: make(map[string][]run.Run), summed: make(map[string]*run.Variant), counts: make(map[string]int)}
 	asked := slices.Clone(file.Conclusion)
@@ -40,6 +42,14 @@ func newEstimator(file *experiments.File, shown []*experiments.Scenario) *estima
 	for _, p := range asked {
 		if p.Words = ""; p.Measure != "" && !slices.Contains(e.wanted, p) && len(e.wanted) < estimatesMax {
 			e.wanted = append(e.wanted, p)
+		}
+	}
+	for _, s := range shown {
+		for _, m := range s.Measures {
+			p := experiments.Passage{Measure: m.Text, Variant: s.Name}
+			if computed.Gives(s, m) && !slices.Contains(e.wanted, p) { // no curve shows it
+				e.wanted = append(e.wanted, p)
+			}
 		}
 	}
 	return e
@@ -73,8 +83,12 @@ func (e *estimator) estimates() []Estimate {
 func (e *estimator) of(r *run.Result) (all []Estimate) {
 	for _, p := range e.wanted {
 		for i := range r.Variants {
-			if m, ok := r.Variants[i].Metric(p.Measure); ok && r.Variants[i].Scenario.Name == p.Variant {
+			m, ok := r.Variants[i].Metric(p.Measure)
+			if (ok || m.Withheld() != "") && r.Variants[i].Scenario.Name == p.Variant {
 				value, low, high := report.Told(withoutNoun(m))
+				if r.Variants[i].Scenario.Computed() {
+					m.Runs = 0
+				}
 				all = append(all, Estimate{titleOf(e.file, m.Expression), p.Variant, Translated(value), low, high, m.Runs})
 			}
 		}

@@ -35,7 +35,7 @@ func (s *Session) Open(source Source) (Outline, error) {
 	o := outline(file, shown)
 	o.Labels = source.labels(file, s.registry)
 	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
-	if first := s.panes[0]; !isConnected(first.calls) { // a graph would show little
+	if first := s.panes[0]; !isConnected(first.calls) && !shown[0].Computed() { // a graph would show little
 		o.Open = first.world.Systems[0].Name
 		if loads := first.world.Scenario.Loads; len(loads) > 0 {
 			o.Open = loads[0].Calls

@@ -258,9 +258,12 @@ func (p YearPoint) cannotPass() bool { return p.Unmodelled() || p.NoAllClear != 
 
 // hasOnlyInterval reports whether the trials may have missed the largest cause of downtime. The estimate
 // counts such a cause as 0, so only the confidence interval is shown.
-func (p YearPoint) hasOnlyInterval() bool {
+func (p YearPoint) hasOnlyInterval() bool { return p.Result != nil && LacksEstimate(p.Result) }
+
+// LacksEstimate reports whether a year has only a confidence interval that is fit to show.
+func LacksEstimate(r *year.Result) bool {
 	const fiveNines = 1e-5 * year.Minutes // less downtime hardly matters, even without a goal
-	return p.Result != nil && isFarBelowUpperBound(p.Judged()) && p.downtime().High > cmp.Or(p.Budget, fiveNines)
+	return isFarBelowUpperBound(r.Judged()) && r.Judged().BadMinutes.High > cmp.Or(r.Budget, fiveNines)
 }
 
 // estimated reports whether the configuration has a point estimate that is fit to show.

@@ -32,7 +32,7 @@ func Kind() *experiments.System {
 		Transfers:   true,
 		Usual:       []string{"lost(%s)", "missing(%s)", "intact(%s)", "invariants(%s)"},
 		Events:      append(slices.Clip(protocol.Events), loss),
-		Measures:    slices.Concat(audits(), rules(), histories()),
+		Measures:    slices.Concat(audits(), rules(), histories(), ofOneBlock(), []*experiments.Measure{capacity()}),
 		Component: &experiments.ComponentKind{Name: "disk",
 			Doc: "A disk of a DataNode. Disks are numbered consecutively across all DataNodes. A disk that fails loses its replicas."},
 		Files: files,

@@ -33,6 +33,7 @@ const (
 	automatic fidelity = iota
 	realBytes
 	counters
+	oneBlock
 )
 
 const (
@@ -67,10 +68,11 @@ func (o *options) Params() []param.Param {
 			Doc: "how the replicas of a block are placed on racks. `two-racks`: one replica in one rack and two in another, as in HDFS; `spread`: evenly over " +
 				"as many racks as possible; `random`: ignoring racks; `copysets`: like `spread`, but within fixed groups of as many DataNodes as a block has replicas " +
 				"(Cidon et al., 2013), so that losses are rarer but larger, and repairs slower. For erasure-coded fragments, `two-racks` means `spread`. Zones are ignored"},
-		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters", automatic, realBytes, counters), Default: "auto",
+		{Name: "fidelity", Value: param.Choice(&o.fidelity, "auto bytes counters stripes", automatic, realBytes, counters, oneBlock), Default: "auto",
 			Doc: "how much detail is simulated. `bytes`: replicas hold real data and checksums on simulated disks. If a replica exceeds 64 KiB, " +
 				"or all replicas together exceed 64 MiB, only the first 512 bytes of each are stored. `counters`: replicas hold no data, so faults that " +
-				"corrupt data or wear out disks have no effect. `auto`: `bytes` for up to 30,000 replicas, otherwise `counters`"},
+				"corrupt data or wear out disks have no effect. `auto`: `bytes` for up to 30,000 replicas, otherwise `counters`. " +
+				"`stripes`: no requests or messages are simulated. nines follows one block through the faults, and computes `unreadable`, `loss-rate` and other measures for a fleet of any size"},
 		{Name: "timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "60s",
 			Doc: "how long a client or DataNode waits for an unresponsive DataNode (dfs.client.socket-timeout). In a write " +
 				"pipeline, the timeout grows by one twelfth for each downstream DataNode. A client waits at most 20s for a NameNode"},

@@ -14,6 +14,7 @@ import (
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
@@ -112,6 +113,8 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	switch {
 	case i < 0 || answer == nil:
 		return Answer{}, fmt.Errorf("unknown question %q or variant %q", q.Sort, q.Variant)
+	case file.Variants[i].Computed():
+		return Answer{}, fmt.Errorf("with %s, no requests are simulated: remove that setting, because each question is about requests", computed.Setting(file.Variants[i]))
 	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
 		return Answer{}, errNoUsers
 	}

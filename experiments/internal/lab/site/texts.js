@@ -120,6 +120,7 @@ const texts = {
   asOpened: ["This is the answer before your changes.", "这是你修改之前的答案。"],
   noAnswer: ["The runs do not meet the lesson's expectations, so its answer may not hold.", "运行结果不符合课程的预期，原答案未必成立。"],
   interval: ["{1} to {2}", "{1} 至 {2}"],
+  computed: ["computed", "计算值"],
   oneRun: ["1 run", "1 次运行"],
   runs: ["{1} runs", "{1} 次运行"],
   explanation: ["The lesson explained", "课程讲解"],

@@ -62,7 +62,7 @@ const boxesMax = 60
 
 // Drawable tells whether a scenario has a load, and few enough parts for a picture.
 func Drawable(s *experiments.Scenario) bool {
-	return len(s.Loads) > 0 && len(s.Loads)+len(s.Systems) <= boxesMax
+	return !s.Computed() && len(s.Loads) > 0 && len(s.Loads)+len(s.Systems) <= boxesMax
 }
 
 // Of returns the graph of a scenario. seen is one run of it, or nil.

@@ -33,9 +33,16 @@ var sampleValues = map[caveat.Code][]string{
 
 	caveat.UnclearLossCause:  {"db", "restore time"},
 	caveat.OtherArchitecture: {"cluster-enabled", "Redis Cluster"},
+
+	caveat.NoEstimate:           {"With fidelity: stripes, no requests or messages are simulated.", "one or more of "},
+	caveat.Beside:               {`A block of "fs" is degraded for 0.8% of the time`},
+	caveat.WorkloadsNotComputed: {"fidelity: stripes"},
+	caveat.SystemsNotComputed:   {"fidelity: stripes"},
+	caveat.MeasuresNotComputed:  {"fidelity: stripes"},
+	caveat.FiguresNotComputed:   {"fidelity: stripes"},
 }
 
-var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation}
+var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation, caveat.NoEstimate, caveat.MeasuresNotComputed}
 
 func TestCaveatsAreTranslated(t *testing.T) {
 	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"}, "measured workload")

@@ -58,6 +58,8 @@ func unitOf(e experiments.Expression) string {
 // noteOn says why cells of a row are empty, or else what its numbers do not tell.
 func noteOn(m run.Metric) string {
 	switch i := m.Interval; {
+	case m.Withheld() != "":
+		return NoEstimate + m.Withheld()
 	case math.IsNaN(i.Value):
 		return NoEstimate + "no run has a value"
 	case math.IsInf(i.Value, 0):

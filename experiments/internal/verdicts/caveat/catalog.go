@@ -20,6 +20,17 @@ var major = []entry{
 	{code: OtherArchitecture, text: "The setting {1} of {names} selects {2}, which is not modelled, so there is no verdict and the numbers do not apply to it."},
 	{code: AssumedRates, text: "This result uses assumed failure rates, which are guesses."},
 	{
+		code: ReadableOnly, direction: Optimistic,
+		text: "Readable is not the same as served in time: NameNode outages and timeouts are not counted, and reads of a degraded block may be slow.",
+	},
+	{code: NoEstimate, text: "There is no estimate of {2}{parts}. {1}"},
+	{
+		code: LayoutsDrift, direction: Optimistic,
+		text:   "Layouts drift, because repairs crowd the fragments of a block, so the numbers are those of the first {1}.",
+		remedy: "Set measure.to to the time that the data is kept.",
+	},
+	{code: Copysets, text: "The loss rate cannot compare copysets with other placements: they make losses rarer and larger, at the same rate per block."},
+	{
 		code: MissingCall, direction: Optimistic,
 		warning: "failures of the dependencies under missing-calls ({few}) are not counted",
 		remedy:  "See the import's .questions.yaml beside the scenario, or add the calls and remove that key.",
@@ -124,6 +135,12 @@ var minor = []entry{
 		text:   "The simulation is outside the tolerance of the reference formula; where they differ most, it gives {1} minutes a year against the formula's {2}.",
 		remedy: "Check that the formula's assumptions fit the system.",
 	},
+	{code: Beside, text: "{1}."},
+	{code: LossPerBlock, text: "The loss rate is per block: multiplied by the number of blocks, it is only an upper bound on the chance of any loss."},
+	{code: WorkloadsNotComputed, text: "With {1}, the {workload|workloads} {names} {is|are} left out."},
+	{code: SystemsNotComputed, direction: Optimistic, text: "With {1}, the {system|systems} {names} {is|are} left out."},
+	{code: MeasuresNotComputed, text: "With {1}, the {measure|measures} {parts} {is|are} left out."},
+	{code: FiguresNotComputed, text: "With {1}, the scenario's {figure|figures} {parts} {is|are} left out."},
 	{code: NotSimulated, text: "Not simulated: {1}. The confidence interval includes the worst case for that time."},
 	{code: RareRequests, direction: Optimistic, text: "A failure that affects only the rare requests of workload {names} looks harmless in the table.", remedy: "Give those requests a higher rate."},
 	{
