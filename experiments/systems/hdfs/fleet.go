@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/systems/internal/stripes"
 	"nines/network"
+	protocol "nines/nodes/storage/hdfs"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -22,7 +23,7 @@ func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet,
 		return nil, key, "", err
 	}
 	f = &stripes.Fleet{
-		Options: o.settings(), Disks: int(o.disks), DiskSpeed: o.transfer,
+		Options: o.settings(), Disks: o.disks, DiskSpeed: o.transfer,
 		CardSpeed: cmp.Or(s.Topology.Capacity.Card, network.CardDefault),
 		From:      s.Window.From.Sub(sim.Start), To: s.Window.To.Sub(sim.Start),
 	}
@@ -68,6 +69,8 @@ func (o *options) checkFleet(s *experiments.Scenario) (string, error) {
 		return refuse("erasure.share", "follows one kind of block, so it cannot honour `erasure.share`")
 	case o.Capacity > 0:
 		return refuse("capacity", "assumes that no disk is ever full, so it cannot honour `capacity`")
+	case o.Options.Placement == protocol.Copysets:
+		return refuse("placement", "assumes that the whole fleet repairs a DataNode's blocks, so it cannot honour `placement: copysets`")
 	case o.paired():
 		return refuse("coordinator", "assumes that the NameNode never fails, so it cannot honour `coordinator`")
 	case c.Uplink > 0 || len(c.Of) > 0:
@@ -190,7 +193,7 @@ func (t *translator) aimAtDisks(h *stripes.Hazard, target experiments.Target) er
 	case isAll && target.Each && !of.Draws():
 		h.Units = singly(t.all)
 	case isAll && !target.Each && of.Counted():
-		h.Units, h.Picks, h.Pool = [][]int{t.all}, int(min(of.Random, disks)), int(disks)
+		h.Units, h.Picks, h.Pool = [][]int{t.all}, min(of.Random, disks), disks
 	default:
 		return errors.New("its target must be each(disk) or random(N, disk)")
 	}
@@ -217,7 +220,7 @@ func (t *translator) aimAtMachines(h *stripes.Hazard, target experiments.Target)
 	case h.Harm == stripes.Wipes && len(dataNodes) < len(machines):
 		return errors.New("it can wipe the NameNode, which loses all blocks; aim it at DataNodes, or give the NameNode a site of its own")
 	case isBurst:
-		h.Units, h.Picks, h.Pool = [][]int{dataNodes}, min(int(of.Random), len(machines)), len(machines)
+		h.Units, h.Picks, h.Pool = [][]int{dataNodes}, min(of.Random, int64(len(machines))), int64(len(machines))
 	case target.EachMachine():
 		h.Units = singly(dataNodes)
 	case target.Each:

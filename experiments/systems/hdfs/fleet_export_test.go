@@ -12,5 +12,18 @@ func FleetOf(s *experiments.Scenario, name string) (*stripes.Fleet, error) {
 	return f, err
 }
 
-// AuditNow returns the true state of a file system during a run.
-func AuditNow(built experiments.Instance) protocol.Audit { return built.(*system).cluster.Audit() }
+// Watch lets a function audit a file system while a scenario runs.
+func Watch(s *experiments.Scenario, name string, built func(w *experiments.World, audit func() protocol.Audit)) {
+	s.System(name).Options = watched{s.System(name).Options.(*options), built}
+}
+
+type watched struct {
+	*options
+	built func(w *experiments.World, audit func() protocol.Audit)
+}
+
+func (o watched) Build(w *experiments.World, name string) experiments.Instance {
+	instance := o.options.Build(w, name)
+	o.built(w, instance.(*system).cluster.Audit)
+	return instance
+}

@@ -1,7 +1,10 @@
 package hdfs_test
 
 import (
+	"fmt"
 	"math"
+	"slices"
+	"strings"
 	"testing"
 
 	"nines/experiments/scenariotest"
@@ -120,5 +123,128 @@ func TestStripesMatchClosedForms(t *testing.T) {
 	}
 	if intervals := seeds * len(forms); float64(covered) < coverageMin*float64(intervals) {
 		t.Errorf("only %d of %d intervals cover", covered, intervals)
+	}
+}
+
+// These formulas are matched at one seed in the quick tier. They cover the decoder, rare layouts and repair.
+func TestStripesMatchSomeClosedForms(t *testing.T) {
+	const errorMax = 0.25
+	for _, c := range closedForms() {
+		if !slices.Contains([]string{"LRC(12,2,2)", "RS(10,4) at random on 100 racks", "three replicas, repaired", "rebuilt after an hour"}, c.name) {
+			continue
+		}
+		got := c.of(follow(t, fleetOf(t, fleet, c.settings...), 1))
+		if math.Abs(got.Value/c.value-1) > errorMax {
+			t.Errorf("%s: got %+v, want %v", c.name, got, c.value)
+		}
+	}
+}
+
+// Three zones are cut off independently, for too short a time for a repair.
+func TestStripesUnderPartitionsOfZones(t *testing.T) {
+	const text = `
+sites: {front: 1, zone: {a: 5, b: 5, c: 5}}
+systems: {fs: {kind: hdfs, fidelity: counters, machines: {a: 5, b: 5, c: 5}, namenodes: {front: 1}, size: 10MiB, placement: spread, recheck: 1h}}
+faults:
+  cut-a: {partition: a, mtbf: 30d, repair: 1h}
+  cut-b: {partition: b, mtbf: 30d, repair: 1h}
+  cut-c: {partition: c, mtbf: 30d, repair: 1h}
+measure: {to: 1y}
+`
+	const cut, errorMax = 1.0 / 721, 0.05
+	for setting, want := range map[string]float64{
+		"systems.fs.copies=3":                      cut * cut * cut,
+		"systems.fs.erasure={data: 6, parity: 3}":  3*cut*cut*(1-cut) + cut*cut*cut,
+		"systems.fs.erasure={data: 10, parity: 4}": 1 - (1-cut)*(1-cut), // two zones have five fragments
+		// A read that needs all fragments fails with any zone.
+		"systems.fs.erasure={data: 6, parity: 3, read: 9}": 1 - (1-cut)*(1-cut)*(1-cut),
+	} {
+		r := follow(t, fleetOf(t, text, setting), 1)
+		if math.Abs(r.Unreadable.Value/want-1) > errorMax {
+			t.Errorf("%s: got %+v, want %v", setting, r.Unreadable, want)
+		}
+		if r.Drifts || r.Traffic != (stripes.Estimate{Exact: true}) || r.Losses != (stripes.Estimate{Exact: true}) {
+			t.Errorf("%s: nothing is repaired or lost, but got %+v", setting, r)
+		}
+	}
+}
+
+// RS(6,3) on three racks survives any rack while it is new, but not after repairs have moved fragments.
+func TestStripesSeeLayoutsDrift(t *testing.T) {
+	settings := []string{"sites={rack: {racks: 3, machines: 10}}", "systems.fs={files: 30, erasure: {data: 6, parity: 3}}",
+		"faults.a={crash: each-site(fs.datanode), mtbf: 2y, mttr: 2h}"}
+	young := follow(t, fleetOf(t, fleet, append(settings, "measure.to=1m")...), 1)
+	old := follow(t, fleetOf(t, fleet, append(settings, "measure={from: 4y, to: 5y}")...), 1)
+	if !young.Drifts || old.Unreadable.Low < 10*young.Unreadable.High {
+		t.Errorf("in the first minute %+v, in the fifth year %+v", young.Unreadable, old.Unreadable)
+	}
+}
+
+func TestStripesWithholdWhatTheyCannotEstimate(t *testing.T) {
+	var zones []string
+	for zone := range 60 {
+		zones = append(zones, fmt.Sprintf("z%dx: {racks: 5, machines: 1}", zone))
+	}
+	for want, settings := range map[string][]string{
+		"repair is busy":         {"systems.fs.files=100000", "measure.to=1d", "faults.a={fail: each(disk), mtbf: 1h, repair: 1m}"},
+		"too rare to be sampled": {"sites={" + strings.Join(zones, ", ") + "}", "systems.fs.erasure={data: 6, parity: 3}", "faults.a={crash: z1x, mtbf: 1y, mttr: 1h}"},
+		"none of the sampled":    {"faults.a={crash: rack1, mtbf: 1y, mttr: 1h}"},
+	} {
+		got := follow(t, fleetOf(t, fleet, settings...), 1).Unreadable
+		if !strings.Contains(got.Withheld, want) || got.Value != 0 {
+			t.Errorf("got %+v, want no estimate because %q", got, want)
+		}
+	}
+}
+
+func TestStripesRefuseByName(t *testing.T) {
+	const crash = "faults.a={crash: each(fs.datanode), mtbf: 30d, mttr: 1h, "
+	for setting, want := range map[string]string{
+		"systems.fs.capacity=1TB":                "`capacity`",
+		"systems.fs.placement=copysets":          "`placement: copysets`",
+		"systems.fs.erasure={share: 50%}":        "`erasure.share`",
+		"systems.fs.files=0":                     "`files`",
+		"links.uplink=1GB/s":                     "`links.uplink`",
+		"links.core=1GB/s":                       "`links.core`",
+		"links.default={latency: 1ms, loss: 1%}": "`loss`",
+		crash + "together: 1%}":                  "`together`",
+		crash + "until: 1d}":                     "`until`",
+		crash + "at: 1d}":                        "`at`",
+		crash + "if: calm}":                      "`if`",
+		"faults.a={slow-disk: each(fs.datanode), mtbf: 1d, mttr: 1h}":                   "not slow-disk",
+		"faults.a={crash: fs.datanode1, at: 1s, for: 1h}":                               "strikes once",
+		"faults.a={crash: each(fs.datanode), mtbf: 30d}":                                "never ends",
+		`faults.a={crash: each(fs.datanode), life: "weibull(2, 30d)", mttr: 1h}`:        "`life` must be exponential",
+		"faults.a={crash: rack1, every: 7d, for: 1h}":                                   "`every` must be exponential",
+		"faults.a={kill: rolling(fs.datanode), every: exponential(1d), for: 1h}":        "`rolling()`",
+		"faults.a={crash: fs.namenode, mtbf: 30d, mttr: 1h}":                            "strikes no DataNode",
+		"faults.a={crash: minority(fs.datanode), mtbf: 30d, mttr: 1h}":                  "its target",
+		"faults.a={amnesia: each-site(fs.datanode), mtbf: 30d, mttr: 1h}":               "wipe the NameNode",
+		"faults.a={partition: [rack1, rack2], mtbf: 30d, mttr: 1h}":                     "only the one group",
+		"faults.a={fail: disk1, mtbf: 30d, mttr: 1h}":                                   "each(disk)",
+		"faults.a={fail: each(disk), mtbf: 9y, repair: {time: 1d, delivery: 1d}}":       "`repair.delivery`",
+		"faults.a={fail: each(disk), mtbf: 9y, repair: {time: 1d, discipline: serial}}": "`repair.discipline`",
+	} {
+		_, err := hdfs.FleetOf(scenariotest.Decode(t, systems.Builtin(), fleet, setting).Variants[0], "fs")
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want an error with %q", setting, err, want)
+		}
+	}
+}
+
+// BenchmarkStripes estimates one point with all four kinds of fault, in fleets of several sizes.
+func BenchmarkStripes(b *testing.B) {
+	for _, size := range []struct{ racks, machines int }{{10, 10}, {10, 100}, {10, 1000}, {250, 40}} {
+		b.Run(fmt.Sprintf("%dx%d", size.racks, size.machines), func(b *testing.B) {
+			f := fleetOf(b, fleet, fmt.Sprintf("sites={rack: {racks: %d, machines: %d}}", size.racks, size.machines),
+				"systems.fs={disks: 12, files: 1000000, size: 1GiB, erasure: {data: 10, parity: 4}}",
+				`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "lognormal(10m, 1.5)"}`,
+				"faults.b={fail: each(disk), mtbf: 50y, repair: 3d}",
+				`faults.c={crash: "random(2, fs.datanode)", every: exponential(90d), mttr: 1h}`,
+				"faults.d={crash: each-site(fs.datanode), mtbf: 2y, mttr: 2h}")
+			for b.Loop() {
+				follow(b, f, 1)
+			}
+		})
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // without returns a stripe, one piece to a rack, that lacks the pieces of a mask.
 func without(p *Planner, lost uint) []Replica {
-	stripe := stripeOn(slices.Repeat([]int{1}, p.Width)...)
+	stripe := stripeOn(slices.Repeat([]int{1}, int(p.Width))...)
 	return slices.DeleteFunc(stripe, func(r Replica) bool { return lost>>r.Piece&1 != 0 })
 }
 

@@ -99,7 +99,7 @@ func TestCopysetsAreDisjointAndARepairAddsOne(t *testing.T) {
 				t.Fatalf("%v is not on all racks", block)
 			}
 		}
-		disjoint := 3 * rackSize / p.Width
+		disjoint := 3 * rackSize / int(p.Width)
 		if len(sets) != disjoint {
 			t.Errorf("width %d: %d sets, want %d", p.Width, len(sets), disjoint)
 		}

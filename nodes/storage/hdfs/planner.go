@@ -21,8 +21,8 @@ type Planner struct {
 // BlockShape describes the block of a Planner, which is the first of the first file.
 type BlockShape struct {
 	Coded        bool
-	Width, Data  int   // its replicas or fragments, and how many hold all its bytes
-	Needed       int   // DataNodes, for a write; a block shorter than a stripe needs those of a full one
+	Width, Data  int64 // its replicas or fragments, and how many hold all its bytes
+	Needed       int64 // DataNodes, for a write; a block shorter than a stripe needs those of a full one
 	Bytes        int64 // of its file
 	ReplicaBytes int64
 	Blocks       int64 // of all files
@@ -33,15 +33,14 @@ type BlockShape struct {
 
 // Replica is a copy or a fragment of a block. DataNodes are counted from 0, rack by rack.
 type Replica struct {
-	DataNode int
+	DataNode int //nines:allow quantity it is an index
 	Piece    uint8
 }
 
 // NewPlanner returns a planner for a cluster whose racks have so many DataNodes. All are live.
 func NewPlanner(o Options, racks []int) *Planner {
-	// Any number of tries gives the same distribution. Many make the cost independent of the
-	// cluster's size.
-	const tries = 256
+	// Any number of tries gives the same distribution. With more, a large cluster is rarely searched.
+	const dataNodesPerTry = 16
 	g := o.geometry()
 	spans, end := make([]span, len(racks)), 0
 	for rack, size := range racks {
@@ -49,14 +48,14 @@ func NewPlanner(o Options, racks []int) *Planner {
 		end += size
 	}
 	p := &Planner{scheme: g.schemeOfBlock(block{}), placer: newPlacer(o.Placement, spans)}
-	p.placer.tries = tries
+	p.placer.tries += end / dataNodesPerTry
 	for node := range p.placer.nodes {
 		p.placer.nodes[node].open = true
 	}
 	p.placer.count()
 	blocks, _, _, _ := o.Size()
 	p.BlockShape = BlockShape{
-		Coded: p.scheme.pieces > 1, Width: p.scheme.width(), Data: p.scheme.data, Needed: max(p.scheme.needed, p.scheme.writers),
+		Coded: p.scheme.pieces > 1, Width: int64(p.scheme.width()), Data: int64(p.scheme.data), Needed: int64(max(p.scheme.needed, p.scheme.writers)),
 		Bytes: g.length(block{}), ReplicaBytes: g.replicaSize(block{}), Blocks: blocks,
 		DeadAfter: o.deadAfter(), SearchEvery: o.scanEvery(),
 	}
@@ -74,22 +73,22 @@ func (p *Planner) SetLive(dataNodes []int, live bool) {
 // Place returns the replicas of a new block.
 func (p *Planner) Place(draws *sim.Stream) (replicas []Replica) {
 	w := placementRequest{scheme: p.scheme, fresh: true, draws: sim.Key(draws.Uint64()).At(0, 0)}
-	for i, node := range p.placer.choose(&w, nil, p.Width) {
+	for i, node := range p.placer.choose(&w, nil, p.scheme.width()) {
 		replicas = append(replicas, Replica{node, uint8(i / p.scheme.copies)})
 	}
 	return replicas
 }
 
 func (p *Planner) states(replicas []Replica) replicaStates {
-	p.held = p.held[:0]
-	for _, r := range replicas {
-		p.held = append(p.held, holding{r.DataNode, replica{piece: r.Piece}})
+	p.held = slices.Grow(p.held[:0], len(replicas))[:len(replicas)]
+	for i, r := range replicas {
+		p.held[i].node, p.held[i].piece = r.DataNode, r.Piece
 	}
 	return replicaStates{scheme: p.scheme, live: p.held}
 }
 
 // Lacks returns how many replicas a block needs besides these.
-func (p *Planner) Lacks(replicas []Replica) int { return p.Width - p.states(replicas).kept() }
+func (p *Planner) Lacks(replicas []Replica) int { return p.scheme.width() - p.states(replicas).kept() }
 
 // Decodes tells whether the block can be computed from some replicas.
 func (p *Planner) Decodes(replicas []Replica) bool {

@@ -29,13 +29,20 @@ type replica struct {
 	counted     bool    // the NameNode relies on it
 	givenUp     float64 // when the NameNode stops relying on it, or stopped
 
-	// Of the fault that last struck it.
-	reach   float64 // see hazard.reach
-	company float64 // the share of all blocks that this fault has struck as hard
+	cause
 
 	// For the choice among surplus replicas.
 	rebuilt bool    // a repair has made it since the block was last whole
 	missed  float64 // what the other DataNodes have received while this one was dead, in mean fills
+}
+
+// cause describes the fault that has struck a replica. If it has struck several of the block,
+// it counts for the first; the others keep only its reach.
+type cause struct {
+	reach    float64 // see hazard.reach
+	company  float64 // the share of all blocks that it has struck as hard as this one
+	batch    float64 // the blocks that it has struck at all
+	confined float64 // those of them that one rack must repair, if this block is among them
 }
 
 // outage is a fault in force.
@@ -79,8 +86,12 @@ type mover struct {
 	fills fills
 	steps int64 // its work, which is the same on all machines
 
-	chosen []hdfs.Replica // is reused by each call of those
-	closed []int          // the DataNodes that the planner takes for dead
+	closed []int // the DataNodes that the planner takes for dead
+
+	// Memory that calls reuse.
+	chosen []hdfs.Replica
+	aimed  []target
+	place  []int // by unit: its place in aimed, from 1; all 0 between calls
 }
 
 // those returns the replicas that pass a test. The result is valid until the next call.
@@ -106,15 +117,25 @@ func newBlock(layout []hdfs.Replica) *block {
 // settle lets happen what is due now, and returns how many replicas repairs have read and written.
 func (m *mover) settle(b *block) (moved int) {
 	m.steps++
+	outages := len(b.outages)
 	b.outages = slices.DeleteFunc(b.outages, func(o outage) bool { return o.until <= b.now })
+	// A DataNode that returns may be the target or the rack that the block has been waiting for.
+	needsReview := b.repair.next() <= b.now || b.noticed && len(b.outages) < outages
 	for i := range b.replicas {
 		r := &b.replicas[i]
+		wasCounted := r.counted
 		m.detect(b, r)
-		b.noticed = b.noticed || !r.counted
+		needsReview = needsReview || r.counted != wasCounted
 	}
-	if b.noticed {
-		moved = m.attend(b)
+	if needsReview {
+		moved, b.noticed = m.attend(b), true
 	}
+	m.assess(b)
+	return moved
+}
+
+// assess brings up to date what follows from the replicas.
+func (m *mover) assess(b *block) {
 	available := m.those(b, isAvailable)
 	b.unavailable = m.planner.Lacks(available)
 	b.readable = b.unavailable == 0 || m.planner.Serves(available)
@@ -123,7 +144,6 @@ func (m *mover) settle(b *block) (moved int) {
 		intact := m.those(b, isIntact)
 		b.destroyed, b.lost = m.planner.Lacks(intact), !m.planner.Decodes(intact)
 	}
-	return moved
 }
 
 // detect brings up to date whether a replica's DataNode is down, and what the NameNode knows of it.

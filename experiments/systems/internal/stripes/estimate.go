@@ -28,25 +28,35 @@ type Estimate struct {
 	Withheld         string // why there is no estimate; the numbers then mean nothing
 }
 
-// How much work an estimate gets, in steps of about a microsecond.
+// How much work an estimate gets. A step is one change of a block, and takes a few microseconds.
 const (
-	batchSteps   = 30_000
-	pilotBatches = 4  // only teach the strata
+	batchSteps   = 15_000
+	pilotBatches = 4  // they only teach the strata
 	batchesMin   = 20 // then the precision is looked at, and again after as many
-	usualSteps   = 1_500_000
+	usualSteps   = 350_000
+	extraSteps   = 1_000_000 // for rough estimates
 	stepsMax     = 8_000_000
+
+	// Half the width of an interval from sampling, over the value.
+	errorPrecise = 0.02
+	errorRough   = 0.3
+
+	// spreadMax is by which factor an end of an interval may differ from its value.
+	spreadMax = 10
 )
 
 // Estimate follows a block through the fleet's life. Its only error is sim.ErrInterrupted.
 // interrupted may be nil.
 func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() bool) (Result, error) {
 	m := newModel(f)
-	r := Result{Unwritable: m.unwritable()}
+	s, r := m.newSampler(), Result{Unwritable: m.unwritable()}
 	if m.queue.busy > busyMax {
-		r.withhold(fmt.Sprintf("repair is busy more than %.0f%% of the time", 100*busyMax))
-		return r, nil
+		return r.withholding(fmt.Sprintf("repair is busy more than %.0f%% of the time, which stripes do not model; set fidelity: counters", 100*busyMax)), nil
 	}
-	s, key := m.newSampler(), sim.NewKey(seed, 0, "stripes", sim.NoEntity)
+	if !s.layouts.survey(m) {
+		return r.withholding("a fault strikes several racks at once, and layouts that are crowded there are too rare to be sampled"), nil
+	}
+	key := sim.NewKey(seed, 0, "stripes", sim.NoEntity)
 	var batches []tally
 	for n := uint64(0); !s.hasEnough(batches); n++ {
 		if interrupted != nil && interrupted() {
@@ -55,8 +65,7 @@ func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() boo
 		s.draws = key.At(0, n)
 		t := s.batch()
 		if s.gaveUp() {
-			r.withhold("faults are so frequent that a block is hardly ever whole")
-			return r, nil
+			return r.withholding("a block meets too many faults to follow; shorten measure.to, or set fidelity: counters"), nil
 		}
 		s.strata.learn(&t, batchSteps)
 		if n >= pilotBatches {
@@ -64,54 +73,34 @@ func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() boo
 		}
 	}
 	m.addLostBlocks(batches)
-	r.Unreadable, r.Degraded = s.estimate(batches, unreadable, confidence), s.estimate(batches, degraded, confidence)
-	r.Losses = s.estimate(batches, losses, confidence)
-	r.Traffic = s.estimate(batches, traffic, confidence).times(float64(m.planner.ReplicaBytes) / float64(m.planner.Bytes))
+	r.Unreadable, r.Degraded = m.estimate(batches, unreadable, confidence), m.estimate(batches, degraded, confidence)
+	r.Losses = m.estimate(batches, losses, confidence)
+	r.Traffic = m.estimate(batches, traffic, confidence).times(float64(m.planner.ReplicaBytes) / float64(m.planner.Bytes))
 	r.Drifts = s.drifts
 	return r, nil
 }
 
-func (r *Result) withhold(reason string) {
-	for _, e := range []*Estimate{&r.Unreadable, &r.Degraded, &r.Losses, &r.Traffic} {
-		*e = Estimate{Withheld: reason}
-	}
-}
-
-func (m *model) newSampler() *sampler {
-	s := &sampler{mover: mover{model: m}, layouts: m.newLayouts(), stepsMax: stepsMax}
-	s.strata.byKey = make(map[stratumKey]*stratum)
-	s.draws = sim.NewKey(0, 0, "stripes.layouts", sim.NoEntity).At(0, 0)
-	s.least = newSamplerLeast(s)
-	return s
-}
-
-func newSamplerLeast(s *sampler) int {
-	least := s.planner.Width
-	for range 16 {
-		least = min(least, s.layouts.crowding(newBlock(s.planner.Place(&s.draws))))
-	}
-	return least
+// withholding returns a result without the estimates that come from histories.
+func (r Result) withholding(reason string) Result {
+	none := Estimate{Withheld: reason}
+	r.Unreadable, r.Degraded, r.Losses, r.Traffic = none, none, none, none
+	return r
 }
 
 // hasEnough tells whether the estimates are precise, or have had their share of work.
 func (s *sampler) hasEnough(batches []tally) bool {
-	const errorWanted = 0.02 // half the interval over the value
-	if len(batches) < batchesMin {
+	const confidence = 0.95
+	if len(batches) == 0 || len(batches)%batchesMin != 0 {
 		return false
 	}
-	if s.steps >= usualSteps {
-		return true
-	}
-	if len(batches)%batchesMin != 0 {
-		return false
-	}
+	largest := 0.0
 	for quantity := range quantities {
-		i := sampled(batches, quantity, 0.95)
-		if i.High-i.Low > 2*errorWanted*i.Value {
-			return false
+		i := sampled(batches, quantity, confidence)
+		if i.Value > 0 {
+			largest = max(largest, (i.High-i.Low)/2/i.Value)
 		}
 	}
-	return true
+	return largest <= errorPrecise || largest <= errorRough && s.steps >= usualSteps || s.steps >= extraSteps
 }
 
 func sampled(batches []tally, quantity int, confidence float64) stats.Interval {
@@ -122,21 +111,24 @@ func sampled(batches []tally, quantity int, confidence float64) stats.Interval {
 	return stats.RatioOfSums(values, times, confidence)
 }
 
-// addLostBlocks counts the time for which blocks are lost, because histories end with the loss.
-func (m *model) addLostBlocks(batches []tally) {
-	var all tally
+func pooled(batches []tally) (all tally) {
 	for i := range batches {
 		all.add(&batches[i])
 	}
-	rate := all.of[losses].value / all.time
-	if !(rate > 0) {
+	return all
+}
+
+// addLostBlocks counts the time for which blocks are lost, because histories end with the loss.
+func (m *model) addLostBlocks(batches []tally) {
+	all := pooled(batches)
+	if all.of[losses].value == 0 {
 		return
 	}
 	const points = 64 // of the midpoint rule
-	lost := 0.0
+	rate, lost := all.of[losses].value/all.time, 0.0
 	for i := range points {
-		age := m.from + (m.to-m.from)*(float64(i)+0.5)/points
-		lost += dist.ChanceOf(rate*age) / points
+		age := m.from + float64((m.to-m.from)*(float64(i)+0.5)/points)
+		lost += float64(dist.ChanceOf(float64(rate*age)) / points)
 	}
 	for i := range batches {
 		loss := batches[i].of[losses].times(lost / rate)
@@ -147,22 +139,26 @@ func (m *model) addLostBlocks(batches []tally) {
 }
 
 // estimate sums up the batches. The interval is that of the sampling, widened by the doubt.
-func (s *sampler) estimate(batches []tally, quantity int, confidence float64) Estimate {
-	const doubtMax = 2
-	var all sum
-	for i := range batches {
-		all = all.plus(batches[i].of[quantity])
-	}
+func (m *model) estimate(batches []tally, quantity int, confidence float64) Estimate {
+	all := pooled(batches).of[quantity]
 	switch {
-	case s.isImpossible(quantity):
+	case m.isImpossible(quantity):
 		return Estimate{Exact: true}
 	case all.value == 0:
 		return Estimate{Withheld: "none of the sampled combinations of faults leads to it"}
-	case all.high > doubtMax*all.value:
-		return Estimate{Withheld: "it depends too much on the wait for repair", Value: sampled(batches, quantity, confidence).Value, High: all.high / all.value}
 	}
-	i := sampled(batches, quantity, confidence)
-	return Estimate{Value: i.Value, Low: i.Low * all.low / all.value, High: i.High * all.high / all.value, Samples: int64(len(batches))}
+	i, down, up := sampled(batches, quantity, confidence), all.value/all.low, all.high/all.value
+	e := Estimate{Value: i.Value, Low: i.Low / down, High: i.High * up, Samples: int64(len(batches))}
+	if quantity == unreadable || quantity == degraded {
+		e.High = min(e.High, 1)
+	}
+	switch isNarrow := e.Low*spreadMax >= e.Value && e.High <= e.Value*spreadMax; {
+	case isNarrow:
+		return e
+	case up >= i.High/i.Value && i.Low > 0:
+		return Estimate{Withheld: "it depends too much on how long repairs wait, which stripes only approximate"}
+	}
+	return Estimate{Withheld: "it rests on too few of the sampled histories"}
 }
 
 // isImpossible tells whether no fault can cause a quantity.

@@ -2,7 +2,6 @@ package stripes
 
 import (
 	"math"
-	"slices"
 
 	"nines/sim"
 	"nines/sim/dist"
@@ -13,7 +12,13 @@ import (
 // a surplus from the fuller one. Nothing balances the fills, so they grow apart.
 type fills struct {
 	every     float64
-	snapshots [][fillSample]float64
+	snapshots []snapshot
+}
+
+// snapshot has two samples of the fills at one time.
+type snapshot struct {
+	all     [fillSample]float64
+	holders [fillSample]float64 // of the DataNodes that have a given replica, which tend to be fuller
 }
 
 const (
@@ -21,14 +26,13 @@ const (
 	fillSnapshots = 16
 )
 
-// newFills lets a sample of DataNodes live through the hazards, with their replicas as a fluid.
+// newFills lets a sample of DataNodes live through the hazards.
 func (m *model) newFills(draws *sim.Stream) fills {
 	// After so many strikes between two snapshots, the spread of the fills no longer changes.
 	const strikesMax = 16 * fillSample
 	var now [fillSample]float64
-	perDataNode := max(1, float64(m.planner.Blocks)*float64(m.planner.Width)/float64(m.machines))
 	for i := range now { // uniform, with the variance of a Poisson count
-		now[i] = max(0, 1+(draws.Float64()-0.5)*math.Sqrt(12/perDataNode))
+		now[i] = max(0, 1+float64((draws.Float64()-0.5)*math.Sqrt(12/m.replicasPerDataNode())))
 	}
 	f := fills{every: m.to / fillSnapshots}
 	rates, total := make([]float64, len(m.hazards)), 0.0
@@ -46,13 +50,17 @@ func (m *model) newFills(draws *sim.Stream) fills {
 			}
 			m.spill(&now, &m.hazards[pick(rates, total, draws)], draws)
 		}
-		f.snapshots, left = append(f.snapshots, now), f.every
+		f.snapshots, left = append(f.snapshots, newSnapshot(now, draws)), f.every
 	}
 	return f
 }
 
+func (m *model) replicasPerDataNode() float64 {
+	return max(1, float64(m.planner.Blocks)*float64(m.width)/float64(m.machines))
+}
+
 // parts returns in how many parts a hazard takes the replicas of a DataNode.
-func (m *model) parts(z *hazard) int {
+func (m *model) parts(z *hazard) int64 {
 	if z.Harm == FailsDisk {
 		return m.Disks
 	}
@@ -70,49 +78,46 @@ func (m *model) spill(now *[fillSample]float64, z *hazard, draws *sim.Stream) {
 		if dead <= 0 {
 			return
 		}
-		repaired, missed = min(1, dead/m.queue.batch(z.reach)), m.queue.copiedWithin(dead, z.reach)
+		repaired, missed = m.queue.repairedWithin(dead, z.reach), m.queue.copiedWithin(dead, z.reach)
 	}
-	each := float64(had * repaired / (fillSample - 1))
+	replicas := m.replicasPerDataNode()
+	mean := float64(had * repaired / (fillSample - 1) * replicas)
 	for other := range now {
 		if other != struck && now[other]+missed < had {
+			// Whole replicas move, which keeps few of them from ever evening out.
+			each := min(now[struck], math.Floor(mean+draws.Float64())/replicas)
 			now[other] += each
 			now[struck] -= each
 		}
 	}
 }
 
-func (f *fills) at(age float64) *[fillSample]float64 {
-	return &f.snapshots[int(min(age/f.every, fillSnapshots-1))]
+func newSnapshot(fills [fillSample]float64, draws *sim.Stream) snapshot {
+	s, total := snapshot{all: fills}, 0.0
+	for _, fill := range fills {
+		total += fill
+	}
+	for i := range s.holders {
+		s.holders[i] = fills[pickAt(fills[:], (float64(i)+draws.Float64())*total/fillSample)]
+	}
+	return s
+}
+
+func (f *fills) at(age float64) *snapshot {
+	return &f.snapshots[min(floor(age/f.every), fillSnapshots-1)]
 }
 
 // ofHolder draws the fill of a DataNode that has a given replica.
 func (f *fills) ofHolder(age float64, draws *sim.Stream) float64 {
-	now, total := f.at(age), 0.0
-	for _, fill := range now {
-		total += fill
-	}
-	return now[pick(now[:], total, draws)]
+	return f.at(age).holders[draws.Below(fillSample)]
 }
 
 // used draws how full the NameNode finds the DataNode of a replica, in an arbitrary unit.
 func (f *fills) used(r *replica, age float64, draws *sim.Stream) int64 {
 	const unit = 1 << 30
-	fill := f.at(age)[draws.Below(fillSample)]
+	fill := f.at(age).all[draws.Below(fillSample)]
 	if !r.rebuilt {
 		fill = f.ofHolder(age, draws)
 	}
 	return dist.Saturate((fill-r.missed)*unit) + int64(draws.Below(1<<10)) // equal draws must not tie
-}
-
-// pick draws an index in proportion to some weights.
-func pick(weights []float64, total float64, draws *sim.Stream) int {
-	left := float64(draws.Float64() * total)
-	at := slices.IndexFunc(weights, func(weight float64) bool {
-		left -= weight
-		return left < 0
-	})
-	if at < 0 { // by rounding
-		return len(weights) - 1
-	}
-	return at
 }

@@ -1,7 +1,6 @@
 package stripes
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -13,7 +12,7 @@ import (
 type Fleet struct {
 	hdfs.Options
 	Racks     []int // their DataNodes, which are counted from 0 in this order
-	Disks     int   // of each DataNode
+	Disks     int64 // of each DataNode
 	DiskSpeed int64 // bytes a second
 	CardSpeed int64
 	Hazards   []Hazard
@@ -25,12 +24,12 @@ type Fleet struct {
 // Hazard is a fault that arrives at a constant rate.
 type Hazard struct {
 	Harm Harm
-	// Units are disjoint sets of DataNodes. Each unit is struck by itself, and as a whole.
+	// Units are disjoint sets of DataNodes, each in ascending order. Each unit is struck by itself, and as a whole.
 	// If disks fail, a unit is one DataNode, and each of its disks is struck by itself.
 	Units [][]int
 	// Picks, if not 0, makes the fault a burst: it strikes so many of Pool machines or disks,
 	// drawn anew each time. There is then one unit, with the DataNodes of the pool.
-	Picks, Pool int
+	Picks, Pool int64
 
 	Gap time.Duration // the mean time before it strikes a unit
 	// Overlaps tells that the next gap begins with a strike. Otherwise it begins with the repair.
@@ -62,27 +61,27 @@ const spared = -1
 // model is a fleet with what follows from it. It belongs to one estimate.
 type model struct {
 	*Fleet
-	planner  *hdfs.Planner
-	machines int
-	hazards  []hazard
-	queue    queue
-	from, to float64
+	planner     *hdfs.Planner
+	machines    int
+	width, data int // see hdfs.BlockShape
+	hazards     []hazard
+	queue       queue
+	from, to    float64
 
 	// watchesAll tells that the faults of all DataNodes are followed, and not only those of the
 	// block's holders. That matters where a repair may find no DataNode to go to.
 	watchesAll bool
 }
 
-var never = math.Inf(1)
-
 func newModel(f *Fleet) *model {
 	// With more DataNodes than these to spare, the block becomes unreadable long before they are all down.
 	const sparesMin = 4
 	m := &model{Fleet: f, planner: hdfs.NewPlanner(f.Options, f.Racks), from: f.From.Seconds(), to: f.To.Seconds()}
+	m.width, m.data = int(m.planner.Width), int(m.planner.Data)
 	for _, size := range f.Racks {
 		m.machines += size
 	}
-	m.watchesAll = m.machines-m.planner.Width <= max(sparesMin, m.planner.Width)
+	m.watchesAll = m.machines-m.width <= max(sparesMin, m.width)
 	for _, h := range f.Hazards {
 		m.hazards = append(m.hazards, m.prepare(h))
 	}
@@ -127,8 +126,6 @@ func (z *hazard) inForce() float64 {
 
 // load returns the mean length of a strike over the mean gap.
 func (z *hazard) load() float64 { return float64(z.rate * seconds(z.Length.Mean())) }
-
-func seconds(nanoseconds float64) float64 { return max(0, nanoseconds) / 1e9 }
 
 // closes tells whether a harm keeps a DataNode from taking new replicas.
 func (m *model) closes(h Harm) bool { return h != FailsDisk || m.Disks == 1 }

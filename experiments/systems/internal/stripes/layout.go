@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/nodes/storage/hdfs"
+	"nines/sim"
 )
 
 // layouts draws fresh layouts, and ranks them by their crowding: the most replicas in one failure
@@ -12,6 +13,8 @@ type layouts struct {
 	domains [][]int // the sets of several DataNodes that one fault strikes
 	of      [][]int // by DataNode: its domains
 	counts  []int   // by domain; all 0 between calls
+
+	least int // crowding; layouts with less are sampled with these
 
 	// ages tells that it matters where replicas are, so that repairs can make a layout better or worse.
 	ages bool
@@ -33,16 +36,41 @@ func (m *model) newLayouts() layouts {
 	if m.Placement != hdfs.Random || len(l.domains) == 0 {
 		return l
 	}
-	for k := 0; k <= m.planner.Width; k++ {
+	for k := 0; k <= m.width; k++ {
 		mean := 0.0
 		for _, domain := range l.domains {
-			mean += float64(choose(m.planner.Width, k) * within(k, len(domain), m.machines))
+			mean += float64(choose(m.width, k) * within(k, len(domain), m.machines))
 		}
 		if mean > 0 {
 			l.subsets = append(l.subsets, mean)
 		}
 	}
 	return l
+}
+
+// survey looks at many new layouts, notes their least crowding, and tells whether all that matter
+// can be sampled. A rule spreads replicas over racks, so over larger domains their crowding is left
+// to chance. Unless that can be tilted, a fatal crowding must be common enough to be drawn, or
+// the greatest that is drawn must be too common for the tail of a distribution.
+func (l *layouts) survey(m *model) (isCovered bool) {
+	const blocks, fatalMin, greatestMin = 2048, 4, 2048 / 5
+	draws := sim.NewKey(0, 0, "stripes.layouts", sim.NoEntity).At(0, 0)
+	counts := make([]int, m.width+1)
+	for range blocks {
+		counts[l.crowding(newBlock(m.planner.Place(&draws)))]++
+	}
+	l.least = slices.IndexFunc(counts, func(count int) bool { return count > 0 })
+	fatal, greatest := 0, 0
+	for crowding, count := range counts {
+		if count > 0 {
+			greatest = count
+		}
+		if crowding > m.width-m.data {
+			fatal += count
+		}
+	}
+	spansRacks := slices.ContainsFunc(l.domains, func(domain []int) bool { return m.rackOf(domain[0]) != m.rackOf(domain[len(domain)-1]) })
+	return !spansRacks || l.subsets != nil || fatal >= fatalMin || greatest >= greatestMin
 }
 
 func (l *layouts) add(unit []int) {
@@ -120,22 +148,4 @@ func (l *layouts) force(m *mover, b *block, k int) {
 		b.replicas[i].DataNode = nodes[at]
 		nodes = slices.Delete(nodes, at, at+1)
 	}
-}
-
-// within returns the chance that k machines, drawn from all, are among some.
-func within(k, some, all int) float64 {
-	chance := 1.0
-	for i := range k {
-		chance *= float64(max(0, some-i)) / float64(all-i)
-	}
-	return chance
-}
-
-// choose returns the binomial coefficient.
-func choose(n, k int) float64 {
-	ways := 1.0
-	for i := range k {
-		ways = ways * float64(n-i) / float64(i+1)
-	}
-	return ways
 }

@@ -1,10 +1,9 @@
 package stripes
 
 import (
-	"math"
+	"slices"
 	"sort"
 
-	"nines/nodes/storage/hdfs"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -13,108 +12,121 @@ import (
 // modelled and not run, so every wait in it carries a doubt.
 type queue struct {
 	blocks, width float64
-	copying       float64 // the time of one repair in an idle fleet
-	drain         float64 // blocks that the fleet repairs in a second
-	handedOut     float64 // orders that the DataNodes hold while it does
-	usual         int     // the queue of a block that lacks one replica
+	usual         int // the NameNode's queue for a block that lacks one replica
 
-	busy  float64   // the share of the time in which the fleet repairs
-	jobs  []float64 // for how long faults keep it busy: a sample of each hazard
-	upTo  []float64 // the part of busy that is due to the jobs up to each one
-	doubt float64   // the factor by which a real wait may differ
+	// The DataNode that is to get a fragment rebuilds it. Where racks are few, that must often be
+	// one in the rack of the lost fragment, so this rack does the work for a share of the blocks.
+	fleet, rack crew
+	confined    float64
+
+	busy     float64   // the share of the time in which the fleet repairs
+	jobs     []float64 // for how long faults keep it busy: a sample of each hazard
+	upTo     []float64 // the part of busy that is due to the jobs up to each one
+	doubt    float64   // the factor by which a real wait may differ
+	stalling float64   // see model.stalling
 }
 
+const (
+	// idleDoubt covers the errors of the mean wait after one fault, against runs with messages.
+	idleDoubt = 1.3
+	// busyMax is where the model ends: faults then break so many orders that queues grow faster.
+	busyMax = 0.5
+)
+
 func (m *model) newQueue() queue {
-	q := queue{blocks: float64(m.planner.Blocks), width: float64(m.planner.Width)}
 	// These draws are part of the model, so the seed does not change them.
 	draws := sim.NewKey(0, 0, "stripes.queue", sim.NoEntity).At(0, 0)
-	survivors := m.planner.Place(&draws)[1:]
-	q.usual, _ = m.planner.Queue(survivors)
-	m.measureRepair(&q, m.reads(survivors, &draws))
+	q := queue{blocks: float64(m.planner.Blocks), width: float64(m.width)}
+	q.usual, _ = m.planner.Queue(m.planner.Place(&draws)[1:])
+	reads, confined := m.tryRepairs(&draws)
+	// The struck DataNode helps its rack if it has other disks, or returns empty.
+	rack := max(1, float64(m.machines)/float64(len(m.Racks))-0.5)
+	q.fleet, q.rack, q.confined = m.newCrew(float64(m.machines), reads), m.newCrew(rack, reads), confined
 	const jobsPerHazard = 1024
 	for i := range m.hazards {
 		z := &m.hazards[i]
 		for range jobsPerHazard {
-			job := q.batch(z.reach)
+			job := q.batch(z.reach) / q.fleet.drain
 			if z.Harm == Silences { // what is left when the DataNodes return is dropped
 				job = min(job, max(0, seconds(dist.Draw(z.Length, &draws))-m.detection()))
 			}
-			q.busy += float64(z.strikes * job / jobsPerHazard)
+			q.busy += float64(z.strikes*job) / jobsPerHazard
 			q.jobs, q.upTo = append(q.jobs, job), append(q.upTo, q.busy)
 		}
 	}
-	q.doubt = idleDoubt / (1 - min(q.busy, busyMax))
+	q.doubt = idleDoubt + q.busy/2
+	q.stalling = m.stalling(&q)
 	return q
 }
 
-const (
-	idleDoubt = 1.3
-	busyMax   = 0.5
-)
-
-// reads returns how many replicas the repair of one reads.
-func (m *model) reads(survivors []hdfs.Replica, draws *sim.Stream) float64 {
-	_, waits := m.planner.Queue(survivors)
-	if !waits {
-		return 1
+// tryRepairs asks the planner how many replicas the repair of one reads, and for which share of
+// the fragments it insists on the same rack.
+func (m *model) tryRepairs(draws *sim.Stream) (reads int, confined float64) {
+	const blocks, tries = 256, 8
+	total := 0
+	for i := range blocks {
+		layout := m.planner.Place(draws)
+		lost := layout[i%len(layout)]
+		survivors := slices.Delete(layout, i%len(layout), i%len(layout)+1)
+		_, waits := m.planner.Queue(survivors)
+		if !waits {
+			return 1, 0
+		}
+		stays := m.planner.Coded && len(m.Racks) > 1
+		for range tries {
+			targets, read := m.planner.Order(survivors, nil, draws)
+			total, stays = total+read, stays && m.rackOf(targets[0].DataNode) == m.rackOf(lost.DataNode)
+		}
+		if stays {
+			confined += 1.0 / blocks
+		}
 	}
-	_, reads := m.planner.Order(survivors, nil, draws)
-	return float64(max(1, reads))
+	return (total + blocks*tries/2) / (blocks * tries), confined
 }
 
-// measureRepair computes how fast a fleet repairs.
-func (m *model) measureRepair(q *queue, reads float64) {
-	size, beat := float64(m.planner.ReplicaBytes), m.Heartbeat.Seconds()
-	disk, card := float64(m.DiskSpeed), float64(m.CardSpeed)
-	speed := min(disk, card)
-	if m.CopySpeed > 0 {
-		speed = min(speed, float64(m.CopySpeed))
+func (m *model) rackOf(dataNode int) (rack int) {
+	for dataNode >= m.Racks[rack] {
+		dataNode, rack = dataNode-m.Racks[rack], rack+1
 	}
-	q.copying = size / speed
-	if m.planner.Coded { // it reads all sources at once, and then writes
-		q.copying += size / min(speed, card/reads)
-	}
-	// A DataNode gets orders only with its heartbeats, and its disks read and write all bytes.
-	bySlots := float64(m.Streams) / (beat * math.Ceil(q.copying/beat))
-	byRounds := float64(m.Work) / beat
-	byBytes := min(float64(m.Disks)*disk/(reads+1), card/reads) / size
-	q.drain = float64(m.machines) * min(bySlots, byRounds, byBytes)
-	q.handedOut = 2 * float64(m.Streams) * float64(m.machines)
+	return rack
 }
 
-// batch returns how long the fleet needs to repair a share of all replicas.
-func (q *queue) batch(reach float64) float64 { return q.blocks * min(1, q.width*reach) / q.drain }
-
-// isUsual tells whether the blocks of a queue overtake nobody.
-func (q *queue) isUsual(queue int) bool { return queue >= q.usual }
-
-// wait draws how long a block stays in a queue. It is at a random place among a share of all
-// blocks. In the usual queue it also waits for what earlier faults have left, as in an M/G/1
-// queue: for the rests of a geometric number of jobs.
-func (q *queue) wait(company float64, isUsual bool, draws *sim.Stream) float64 {
-	wait := draws.Float64() * company * q.blocks / q.drain
-	for isUsual && draws.Float64() < min(q.busy, busyMax) {
+// background draws how long a block waits for what other faults have left. As in an M/G/1 queue,
+// that is the rests of a geometric number of jobs.
+func (q *queue) background(draws *sim.Stream) (wait float64) {
+	for draws.Float64() < q.busy {
 		job := q.jobs[sort.SearchFloat64s(q.upTo, draws.Float64()*q.busy)]
 		wait += float64(draws.Float64() * job)
 	}
 	return wait
 }
 
-// contention returns how much longer an order takes because DataNodes hold others, which no
-// priority overtakes.
-func (q *queue) contention(company float64) float64 {
-	return min(company*q.blocks, q.handedOut) / q.drain
-}
-
-// copiedWithin returns how much fuller the other DataNodes get, in mean fills, while some that
-// have a share of all replicas are dead.
-func (q *queue) copiedWithin(dead, reach float64) float64 {
-	const reachMax = 0.9
-	reach = min(reach, reachMax)
-	return min(1, dead/q.batch(reach)) * reach / (1 - reach)
-}
-
 // detection returns the mean time until the NameNode gives up a silent DataNode.
 func (m *model) detection() float64 {
 	return m.planner.DeadAfter.Seconds() + m.planner.SearchEvery.Seconds()/2
+}
+
+// reachMax stands for a fault that leaves no DataNodes to repair with.
+const reachMax = 0.9
+
+// batch returns how many blocks need repair after a fault that reaches a share of all replicas.
+// It is raised by the share of the fleet that cannot help.
+func (q *queue) batch(reach float64) float64 {
+	return q.blocks * min(1, q.width*reach) / (1 - min(reach, reachMax))
+}
+
+// copiedWithin returns how much fuller the DataNodes that get the replicas of dead ones become in
+// some time, in mean fills. The confined replicas of a part of a rack all go to the rest of it.
+func (q *queue) copiedWithin(dead, reach float64) float64 {
+	reach = min(reach, reachMax)
+	gain, struck := reach/(1-reach), float64(reach*q.fleet.machines)
+	if struck < q.rack.machines {
+		gain = float64((1-q.confined)*gain) + q.confined*struck/q.rack.machines
+	}
+	return q.repairedWithin(dead, reach) * gain
+}
+
+// repairedWithin returns which share of the replicas of dead DataNodes is repaired in some time.
+func (q *queue) repairedWithin(dead, reach float64) float64 {
+	return min(1, dead*q.fleet.drain/q.batch(reach))
 }

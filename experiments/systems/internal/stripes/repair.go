@@ -1,7 +1,6 @@
 package stripes
 
 import (
-	"math"
 	"slices"
 
 	"nines/nodes/storage/hdfs"
@@ -12,6 +11,7 @@ import (
 type repair struct {
 	due     float64 // when its turn comes; never: it is in no queue
 	queue   int
+	working float64 // see wait
 	pending []ordered
 
 	// queued is the share of the present wait that is due to other blocks. Only that part is
@@ -46,10 +46,13 @@ func (r *repair) waits() bool { return r.due != never || len(r.pending) > 0 }
 func (m *mover) attend(b *block) (moved int) {
 	moved = m.complete(b)
 	m.showOutages(b)
-	m.prune(b)
 	r, live := &b.repair, m.those(b, isCounted)
-	queue, waits := m.planner.Queue(live)
 	lacks := m.planner.Lacks(live)
+	for range len(live) + lacks - m.width {
+		m.prune(b, live)
+		live = m.those(b, isCounted)
+	}
+	queue, waits := m.planner.Queue(live)
 	switch {
 	case !waits && lacks == 0:
 		r.due, r.pending = never, r.pending[:0]
@@ -66,44 +69,41 @@ func (m *mover) attend(b *block) (moved int) {
 	return moved
 }
 
-// enqueue draws when the NameNode comes to a block that joins a queue now.
+// enqueue draws how long a block waits that joins a queue now.
 func (m *mover) enqueue(b *block, queue int) {
-	r := &b.repair
-	waiting := m.queue.wait(m.company(b, queue), m.queue.isUsual(queue), &m.draws)
-	due := b.now + m.beatPart() + waiting
-	if queue < r.queue { // in a more urgent queue it cannot wait longer
-		due = min(due, r.due)
+	r, q := &b.repair, &m.queue
+	urgent, all, confined := m.backlog(b)
+	// A confined block waits for its rack only if that takes longer than the fleet would.
+	c, backlog := &q.fleet, all
+	if confined/q.rack.drain > all/q.fleet.drain {
+		c, backlog = &q.rack, confined
 	}
-	r.due, r.queue = due, queue
-	contention := m.queue.contention(m.largestCompany(b))
-	r.queued = (waiting + contention) / (due - b.now + contention + m.queue.copying + m.Heartbeat.Seconds()/2)
-	r.queued = min(1, r.queued)
+	var w wait
+	if queue < q.usual {
+		w = c.urgentWait(urgent, backlog, &m.draws)
+	} else {
+		w = c.usualWait(backlog, q.background(&m.draws), &m.draws)
+	}
+	r.due, r.queue, r.working = b.now+m.beatPart()+w.turn, queue, w.working
+	r.queued = (w.turn + w.working - c.copying[0]) / (w.turn + w.working + m.Heartbeat.Seconds())
 }
 
-// company returns the share of all blocks that are in a queue for the same reason as this one.
-// The usual queue holds all that one fault has struck. A more urgent one holds those that
-// all faults of this block have struck.
-func (m *mover) company(b *block, queue int) float64 {
-	if m.queue.isUsual(queue) {
-		return m.largestCompany(b)
-	}
-	share := 1.0
+// backlog returns how many blocks all faults of this one have struck, how many any of them has
+// left to be repaired, and how many of these share a rack with this one's repair. An earlier
+// fault's blocks are repaired up to a random point.
+func (m *mover) backlog(b *block) (urgent, all, confined float64) {
+	urgent = m.queue.blocks
 	for _, r := range b.replicas {
-		if !r.counted {
-			share *= r.company
+		if r.counted {
+			continue
 		}
-	}
-	return share
-}
-
-// largestCompany returns the share of all blocks that the largest fault of this one has struck.
-func (m *mover) largestCompany(b *block) (share float64) {
-	for _, r := range b.replicas {
-		if !r.counted {
-			share = max(share, min(1, float64(m.planner.Width)*r.reach))
+		left := 1.0
+		if r.givenUp < b.now {
+			left = m.draws.Float64()
 		}
+		urgent, all, confined = urgent*r.company, all+float64(left*r.batch), max(confined, left*r.confined)
 	}
-	return share
+	return urgent, all, confined
 }
 
 // order lets the NameNode order what the block lacks. If no DataNode can take it, the block
@@ -115,7 +115,7 @@ func (m *mover) order(b *block, live []hdfs.Replica) {
 		pending = append(pending, o.Replica)
 	}
 	targets, reads := m.planner.Order(live, pending, &m.draws)
-	done := b.now + m.beatPart() + m.queue.contention(m.largestCompany(b)) + m.queue.copying
+	done := b.now + m.beatPart() + r.working
 	timeout := m.CopyTimeout.Seconds()
 	expires := firstTick(float64(m.draws.Float64()*timeout), timeout, b.now+timeout)
 	for _, target := range targets {
@@ -176,25 +176,13 @@ func (m *mover) showOutages(b *block) {
 	m.planner.SetLive(m.closed, false)
 }
 
-// prune deletes the replicas that the NameNode takes for a surplus.
-func (m *mover) prune(b *block) {
+// prune deletes a live replica that the NameNode takes for a surplus.
+func (m *mover) prune(b *block, live []hdfs.Replica) {
 	at := func(node int) int {
 		return slices.IndexFunc(b.replicas, func(r replica) bool { return r.DataNode == node && r.counted })
 	}
 	heard := func(node int) bool { return !b.replicas[at(node)].down }
 	used := func(node int) int64 { return m.fills.used(&b.replicas[at(node)], b.now, &m.draws) }
-	for {
-		live := m.those(b, isCounted)
-		surplus := m.planner.Surplus(live, heard, used)
-		if surplus < 0 {
-			return
-		}
-		i := at(live[surplus].DataNode)
-		b.replicas = slices.Delete(b.replicas, i, i+1)
-	}
-}
-
-// firstTick returns the first time from a given one on at which a periodic timer fires.
-func firstTick(phase, period, from float64) float64 {
-	return phase + float64(period*math.Ceil((from-phase)/period))
+	i := at(live[m.planner.Surplus(live, heard, used)].DataNode)
+	b.replicas = slices.Delete(b.replicas, i, i+1)
 }

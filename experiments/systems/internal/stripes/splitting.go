@@ -4,59 +4,20 @@ import (
 	"nines/sim/dist"
 )
 
-// The quantities that histories add up.
-const (
-	unreadable = iota // seconds
-	degraded
-	losses
-	traffic // replicas that are read or written
-	quantities
-)
-
-// sum is a weighted sum, and what it would be if everything doubtful were at its best or its worst.
-type sum struct{ value, low, high float64 }
-
-func (s *sum) add(value, doubt float64) {
-	s.value += value
-	s.low += value / doubt
-	s.high += float64(value * doubt)
-}
-
-func (s sum) plus(other sum) sum {
-	return sum{s.value + other.value, s.low + other.low, s.high + other.high}
-}
-
-func (s sum) times(factor float64) sum {
-	return sum{float64(s.value * factor), float64(s.low * factor), float64(s.high * factor)}
-}
-
-// tally is what some histories have seen.
-type tally struct {
-	time float64 // of the measured window
-	of   [quantities]sum
-}
-
-func (t *tally) add(other *tally) {
-	t.time += other.time
-	for i, s := range other.of {
-		t.of[i] = t.of[i].plus(s)
-	}
-}
-
 // history is a path of a block. Its weight is how often a block takes such a path in its life.
 type history struct {
 	*block
 	weight   float64
-	doubt    float64 // the factor by which the weight may be wrong, because the path rests on models
-	crowding int     // of the layout that it began with
-	measured bool    // it began in the measured window
+	doubt    doubt
+	crowding int  // of the layout that it began with
+	measured bool // it began in the measured window
 }
 
 // branch is a number of histories that go on from one state: with a fault, or by ageing.
 type branch struct {
 	history
 	stratum *stratum
-	count   int
+	count   int64
 
 	ages bool
 	blow blow
@@ -71,16 +32,23 @@ type sampler struct {
 	mover
 	layouts layouts
 	strata  strata
-	least   int // crowding; layouts with less are sampled with these
 
 	branches []branch // a stack: those of a history are followed when it has ended
 	comb     float64  // rounds the numbers of histories; see offer
 	spare    []*block
 	faults   []blow
 
-	stepsMax int64 // it gives up there
-	depth    int
-	drifts   bool
+	stepsMax   int64 // it gives up there
+	splitSteps int64 // of this batch, without those of ageing
+	depth      int
+	drifts     bool
+}
+
+func (m *model) newSampler() *sampler {
+	return &sampler{
+		mover: mover{model: m, place: make([]int, m.machines)}, layouts: m.newLayouts(),
+		strata: strata{byKey: make(map[stratumKey]*stratum)}, stepsMax: stepsMax,
+	}
 }
 
 // depthMax bounds the faults in a row after which a block has not been whole.
@@ -92,11 +60,11 @@ func (s *sampler) gaveUp() bool { return s.steps >= s.stepsMax }
 func (s *sampler) batch() (t tally) {
 	const freshLayouts = 512
 	s.fills = s.newFills(&s.draws)
-	s.comb = s.draws.Float64()
+	s.comb, s.splitSteps = s.draws.Float64(), 0
 	for range freshLayouts {
 		b, weight := s.layouts.fresh(&s.mover)
 		s.steps++
-		s.offerLayout(history{block: b, weight: weight / freshLayouts, doubt: 1, crowding: s.least - 1})
+		s.offerLayout(history{block: b, weight: weight / freshLayouts, doubt: certain, crowding: s.layouts.least - 1})
 	}
 	s.descend(0, &t)
 	return t
@@ -112,7 +80,7 @@ func (s *sampler) descend(height int, t *tally) {
 		last := len(s.branches) - 1
 		from := s.branches[last]
 		s.branches = s.branches[:last]
-		for i := 0; i < from.count && !s.gaveUp(); i++ {
+		for i := int64(0); i < from.count && !s.gaveUp(); i++ {
 			seen := s.follow(&from)
 			from.stratum.credit(&seen)
 			t.add(&seen)
@@ -133,6 +101,7 @@ func (s *sampler) follow(from *branch) (t tally) {
 		h.measured = h.measured || from.total == 0 && h.now >= s.from
 		s.strike(h.block, from.blow)
 		s.recover(h, &t)
+		s.splitSteps += s.steps - steps
 	}
 	from.stratum.charge(s.steps - steps)
 	s.spare = append(s.spare, h.block)
@@ -145,7 +114,7 @@ func (s *sampler) arrival(length, total float64) float64 {
 	if total == 0 {
 		return float64(s.draws.Float64() * length)
 	}
-	return min(length, dist.HazardOf(s.draws.Float64()*dist.ChanceOf(total*length))/total)
+	return min(length, dist.HazardOf(float64(s.draws.Float64()*dist.ChanceOf(float64(total*length))))/total)
 }
 
 // recover follows a block until it is whole or lost, with the weight that no further fault comes.
@@ -156,25 +125,22 @@ func (s *sampler) recover(h history, t *tally) {
 		s.faults, total = s.blows(h.block, s.faults[:0])
 		total = max(total, rateMin)
 		length := next - h.now
-		struck := dist.ChanceOf(total * length)
+		struck := dist.ChanceOf(float64(total * length))
 		exposure := h.weight * struck / total
 
-		// What happens while the block waits for other blocks is as doubtful as that wait.
 		exposed := h
-		if h.repair.waits() {
-			exposed.doubt *= 1 + float64((s.queue.doubt-1)*h.repair.queued)
-		}
+		exposed.doubt = h.doubt.and(s.doubtOf(h.block))
 		seen.spend(exposed, exposure)
 		s.offerFaults(exposed, exposure, length, total)
 
 		h.weight, h.now = h.weight*(1-struck), next
-		seen.of[traffic].add(h.weight*float64(s.settle(h.block)), h.doubt)
+		seen.of[traffic].add(float64(h.weight*float64(s.settle(h.block))), h.doubt)
 	}
 	if h.lost {
 		seen.of[losses].add(h.weight, h.doubt)
 	} else {
 		s.rest(h.block)
-		h.doubt *= driftDoubt
+		h.doubt = h.doubt.and(driftDoubt)
 		s.drifts = s.offerLayout(h) || s.drifts
 	}
 	if h.measured {
@@ -184,19 +150,6 @@ func (s *sampler) recover(h history, t *tally) {
 
 // rateMin stands for no faults at all.
 const rateMin = 1e-30
-
-const driftDoubt = 1.4
-
-// spend notes some weighted time in the present state of a block.
-func (t *tally) spend(h history, time float64) {
-	t.time += time
-	if h.unavailable > 0 {
-		t.of[degraded].add(time, h.doubt)
-	}
-	if !h.readable {
-		t.of[unreadable].add(time, h.doubt)
-	}
-}
 
 // age lets a block live at the real rates, and offers its faults while it is whole and has the
 // crowding of the history. It ends when the crowding falls below that, because a block that
@@ -242,7 +195,7 @@ func (s *sampler) drawBlow(total float64) blow {
 	return s.faults[len(s.faults)-1] // by rounding
 }
 
-func (s *sampler) crowding(b *block) int { return max(s.least, s.layouts.crowding(b)) }
+func (s *sampler) crowding(b *block) int { return max(s.layouts.least, s.layouts.crowding(b)) }
 
 // offerCalm offers the faults of a whole block up to some time.
 func (s *sampler) offerCalm(h history, until float64, t *tally) {
@@ -266,9 +219,13 @@ func (s *sampler) offerLayout(h history) (isWorse bool) {
 // offerFaults offers the faults that may come in some weighted time of a state.
 func (s *sampler) offerFaults(h history, exposure, length, total float64) {
 	// Once a block is unreadable, more faults tell nothing new.
-	worst := s.planner.Width - s.planner.Data + 1
+	worst := s.width - s.data + 1
+	widest := 0.0
+	for _, o := range h.outages {
+		widest = max(widest, s.hazards[o.hazard].reach)
+	}
 	for _, b := range s.faults {
-		key := stratumKey{crowding: int16(h.crowding), hazard: int32(b.hazard), destroyed: int16(h.destroyed)}
+		key := stratumKey{widest: float32(widest), crowding: int16(h.crowding), hazard: int32(b.hazard), destroyed: int16(h.destroyed)}
 		key.unavailable = int16(min(worst, h.unavailable+b.hits))
 		if s.hazards[b.hazard].Harm != Silences {
 			key.destroyed = int16(min(worst, h.destroyed+b.hits))
@@ -289,14 +246,21 @@ func (s *sampler) offer(b branch, key stratumKey) {
 		return
 	}
 	b.stratum = s.strata.at(key)
-	each := b.stratum.admit(b.weight)
+	each := b.stratum.admit(b.weight) * s.brake()
 	s.comb += b.weight / each
-	b.count = int(s.comb)
+	b.count = floor(s.comb)
 	s.comb -= float64(b.count)
 	if b.count > 0 {
 		b.block, b.weight = s.clone(b.block), each
 		s.branches = append(s.branches, b)
 	}
+}
+
+// brake returns by which factor histories are thinned out. Until the strata know their weights, a
+// batch would otherwise split without end.
+func (s *sampler) brake() float64 {
+	const overrunMax = 2
+	return max(1, power(float64(s.splitSteps)/(overrunMax*batchSteps), 2))
 }
 
 // weightMin keeps weights and their squares within floating-point numbers.

@@ -2,10 +2,11 @@ package stripes
 
 import "math"
 
-// stratumKey says which histories are about equally likely to end badly. The last hazard is part
-// of it, because a rare long outage would otherwise vanish among frequent short ones.
+// stratumKey says which histories are about equally likely to end badly. The kinds of their faults are
+// part of it, because a rare large outage would otherwise vanish among frequent small ones.
 type stratumKey struct {
-	hazard                 int32 // or ageing
+	hazard                 int32   // or ageing
+	widest                 float32 // the largest reach of the earlier faults that are in force
 	crowding               int16
 	unavailable, destroyed int16
 	outages                int16 // if all DataNodes are watched
@@ -72,6 +73,8 @@ func (s *strata) learn(batch *tally, steps float64) {
 		one.expected, one.offered = one.weight/s.batches, 0
 		share := evenShare/float64(len(s.all)) + (1-evenShare)*s.merit(one)/total
 		one.wanted = steps * share / one.cost()
+		// However long a life is, each batch needs one.
+		one.wanted = max(one.wanted, one.seen.time/max(s.seen.time, weightMin))
 	}
 }
 

@@ -21,12 +21,14 @@ type target struct {
 // isExposed tells whether a replica can suffer from a hazard.
 func (z *hazard) isExposed(r *replica) bool { return !r.wiped && z.unitOf[r.DataNode] != spared }
 
-// targets lists the units of a hazard that are followed, and can be struck now.
-func (m *mover) targets(b *block, hazard int, targets []target) []target {
-	z := &m.hazards[hazard]
+// targets lists the units of a hazard that are followed, and can be struck now. The result is valid
+// until the next call.
+func (m *mover) targets(b *block, hazard int) []target {
+	z, targets := &m.hazards[hazard], m.aimed[:0]
 	if m.watchesAll && m.closes(z.Harm) {
 		for unit := range z.Units {
 			targets = append(targets, target{unit: int32(unit)})
+			m.place[unit] = len(targets)
 		}
 	}
 	for i := range b.replicas {
@@ -34,30 +36,35 @@ func (m *mover) targets(b *block, hazard int, targets []target) []target {
 			continue
 		}
 		unit := z.unitOf[b.replicas[i].DataNode]
-		at := slices.IndexFunc(targets, func(t target) bool { return t.unit == unit })
-		if at < 0 {
-			at, targets = len(targets), append(targets, target{unit: unit})
+		if m.place[unit] == 0 {
+			targets = append(targets, target{unit: unit})
+			m.place[unit] = len(targets)
 		}
-		targets[at].hits++
+		targets[m.place[unit]-1].hits++
 	}
 	for _, o := range b.outages {
-		if o.hazard == hazard && !z.Overlaps {
-			targets = slices.DeleteFunc(targets, func(t target) bool { return t.unit == o.unit })
+		if o.hazard == hazard && !z.Overlaps { // it waits for its repair
+			m.place[o.unit] = 0
 		}
 	}
-	return targets
+	m.aimed = targets[:0]
+	for _, t := range targets {
+		if m.place[t.unit] > 0 {
+			m.aimed, m.place[t.unit] = append(m.aimed, t), 0
+		}
+	}
+	return m.aimed
 }
 
 // blows lists the faults that can come next, and returns their total rate.
 func (m *mover) blows(b *block, blows []blow) (_ []blow, total float64) {
-	var buffer [32]target
 	for i := range m.hazards {
 		if m.hazards[i].Picks > 0 {
 			blows = m.burstBlows(b, i, blows)
 			continue
 		}
 		first := len(blows)
-		for _, t := range m.targets(b, i, buffer[:0]) {
+		for _, t := range m.targets(b, i) {
 			at := slices.IndexFunc(blows[first:], func(known blow) bool { return known.hits == t.hits })
 			if at < 0 {
 				at, blows = len(blows)-first, append(blows, blow{hazard: i, hits: t.hits})
@@ -127,17 +134,15 @@ func (m *mover) strike(b *block, blow blow) {
 }
 
 func (m *mover) strikeUnit(b *block, blow blow, until float64) {
-	var buffer [32]target
 	z := &m.hazards[blow.hazard]
-	targets := slices.DeleteFunc(m.targets(b, blow.hazard, buffer[:0]), func(t target) bool { return t.hits != blow.hits })
+	targets := slices.DeleteFunc(m.targets(b, blow.hazard), func(t target) bool { return t.hits != blow.hits })
 	unit := targets[m.draws.Below(uint64(len(targets)))].unit
-	reach := m.reach(b, z)
-	company := min(1, float64(m.planner.Width-b.unavailable)*reach/float64(blow.hits))
+	why := m.cause(b, z)
+	why.company /= float64(blow.hits)
 	for i := range b.replicas {
 		r := &b.replicas[i]
 		if z.isExposed(r) && z.unitOf[r.DataNode] == unit {
-			r.suffer(z.Harm, reach, company)
-			company = 1 // the others are lost for the same reason
+			r.suffer(z.Harm, &why)
 		}
 	}
 	m.begin(b, outage{blow.hazard, unit, until})
@@ -151,8 +156,7 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 			exposed = append(exposed, i)
 		}
 	}
-	others := z.Pool - len(exposed)
-	picks := z.Picks - blow.hits
+	others, picks := int(z.Pool)-len(exposed), int(z.Picks)-blow.hits
 	if m.watchesAll && m.closes(z.Harm) {
 		for _, node := range z.Units[0] {
 			if slices.ContainsFunc(exposed, func(i int) bool { return b.replicas[i].DataNode == node }) {
@@ -165,30 +169,38 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 			others--
 		}
 	}
-	for hit := range blow.hits {
+	why := m.cause(b, z)
+	why.company = power(why.company, blow.hits)
+	for range blow.hits {
 		at := int(m.draws.Below(uint64(len(exposed))))
 		r := &b.replicas[exposed[at]]
 		exposed = slices.Delete(exposed, at, at+1)
-		left := max(1, m.planner.Width-b.unavailable-hit)
-		r.suffer(z.Harm, z.reach, min(1, float64(left)*z.reach/float64(hit+1)))
+		r.suffer(z.Harm, &why)
 		m.begin(b, outage{blow.hazard, int32(r.DataNode), until})
 	}
 }
 
-// reach draws the share of all replicas that a fault affects which strikes this block. A block is
-// more likely on a full DataNode. The fills of a larger unit even out.
-func (m *mover) reach(b *block, z *hazard) float64 {
-	if len(z.Units[0]) > 1 {
-		return z.reach
+// cause draws what a fault that hits one replica of a block does to the others. A block is more
+// likely on a full DataNode. The fills of a larger unit even out.
+func (m *mover) cause(b *block, z *hazard) cause {
+	why, isSingle := cause{reach: z.reach}, len(z.Units[0]) == 1
+	if isSingle {
+		why.reach *= m.fills.ofHolder(b.now, &m.draws)
 	}
-	return z.reach * m.fills.ofHolder(b.now, &m.draws)
+	why.company = min(1, float64(max(1, m.width-b.unavailable))*why.reach)
+	why.batch = m.queue.batch(why.reach)
+	sparesRacks := isSingle || z.Picks > 0
+	if sparesRacks && m.draws.Float64() < m.queue.confined {
+		why.confined = m.queue.confined * why.batch / float64(max(1, min(int(z.Picks), len(m.Racks))))
+	}
+	return why
 }
 
 // suffer notes a fault. If the replica's DataNode is down already, the earlier fault stays the reason.
-func (r *replica) suffer(harm Harm, reach, company float64) {
+func (r *replica) suffer(harm Harm, why *cause) {
 	r.wiped = r.wiped || harm != Silences
 	if !r.down {
-		r.reach, r.company = reach, company
+		r.cause, *why = *why, cause{reach: why.reach, company: 1}
 	}
 }
 

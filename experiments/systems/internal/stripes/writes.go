@@ -30,13 +30,14 @@ func (m *model) unwritable() Estimate {
 		return Estimate{Withheld: "it is not computed for bursts of disk failures on DataNodes with several disks"}
 	}
 	// A larger count cannot fall below the need, unless more bursts are in force than ever are.
-	counts := m.planner.Needed
+	needed := int(m.planner.Needed)
+	counts := needed
 	for i := range m.hazards {
-		counts += m.hazards[i].Picks * len(m.hazards[i].burstsInForce())
+		counts += int(m.hazards[i].Picks) * len(m.hazards[i].burstsInForce())
 	}
 	share := 0.0
 	for count, chance := range m.up(fleet, counts) {
-		if count < m.planner.Needed {
+		if count < needed {
 			share += chance
 		}
 	}
@@ -94,7 +95,7 @@ func (m *model) up(d *domain, counts int) []float64 {
 		}
 		down := z.inForce()
 		if z.Harm == FailsDisk { // one disk is enough
-			down = power(down, m.Disks)
+			down = power(down, int(m.Disks))
 		}
 		for count := range chances {
 			chances[count] = float64(chances[count] * (1 - down))
@@ -102,14 +103,6 @@ func (m *model) up(d *domain, counts int) []float64 {
 		chances[0] += down
 	}
 	return chances
-}
-
-func power(x float64, n int) float64 {
-	product := 1.0
-	for range n {
-		product *= x
-	}
-	return product
 }
 
 // convolve returns the first chances of the sum of two independent counts.
