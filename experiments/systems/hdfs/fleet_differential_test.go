@@ -113,7 +113,7 @@ func drawFleet(seed uint64, kind difficulty) randomFleet {
 	}
 
 	// The gap at which the leading term of the result is large enough to count.
-	const window, unreadableWanted, lostWanted = 150 * 3600, 2e-3, 0.05
+	const window, unreadableWanted, lostWanted = 150 * 3600, 2e-3, 0.15
 	sets, faults, repair := combin.Binomial(code.width, code.tolerates+1), float64(code.tolerates+1), 1800*among(2, 5)
 	before := float64(sets) * math.Pow(atRisk, faults-1)
 	gap := math.Pow(before*float64(repair)/unreadableWanted, 1/faults)

@@ -43,6 +43,7 @@ type cause struct {
 	company  float64 // the share of all blocks that it has struck as hard as this one
 	batch    float64 // the blocks that it has struck at all
 	confined float64 // those of them that one rack must repair, if this block is among them
+	crew     *crew   // of that rack
 }
 
 // outage is a fault in force.

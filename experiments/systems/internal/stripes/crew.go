@@ -16,6 +16,8 @@ type crew struct {
 	copying [loadSteps + 1]float64
 	scanned float64 // blocks that the NameNode looks at in a second
 	drain   float64 // blocks that the crew repairs in a second, if there are enough
+	freed   float64 // places, from one round of the NameNode to the next
+	stuck   float64 // the share of the DataNodes that free none
 }
 
 const loadSteps = 16
@@ -29,37 +31,42 @@ func (m *model) newCrew(machines float64, reads int) crew {
 		c.places, c.reserved = 2*c.streams, 0
 	}
 	size, disk, card := float64(m.planner.ReplicaBytes), float64(m.DiskSpeed), float64(m.CardSpeed)
-	saturated := min(float64(m.Disks)*disk/(1+float64(reads)*machines/fleet), card/float64(reads)) / size // repairs a second, of one DataNode
+	// For each repair of its own, a member of the crew writes one replica and serves some reads.
+	served := float64(reads) * machines / fleet
+	elsewhere := (served + machines/fleet) / (served + 1)                          // the utilisation of a source, over that of a member
+	saturated := min(float64(m.Disks)*disk/(1+served), card/float64(reads)) / size // repairs a second, of one DataNode
 	var utilisation float64
 	for step := range c.copying {
 		streams := float64(m.Streams) * float64(step) / loadSteps
 		// Little's law: the streams in use are the throughput times the time from one order to the next.
 		utilisation = bisect(func(utilisation float64) bool {
-			cycle := max(beat, m.copying(reads, utilisation)+beat/2)
+			cycle := max(beat, m.copying(reads, utilisation*elsewhere, utilisation)+beat/2)
 			return utilisation*saturated*cycle < streams
 		})
-		c.copying[step] = m.copying(reads, utilisation)
+		c.copying[step] = m.copying(reads, utilisation*elsewhere, utilisation)
 	}
 	c.drain = softMin(utilisation*saturated*machines, c.scanned)
+	c.freed = c.drain * beat
+	c.stuck = power(max(0, 1-c.freed/c.streams), int(m.Streams))
 	return c
 }
 
-// copying returns the time of one repair if the disks have some utilisation. Processor sharing
-// stretches each stream, and a repair waits for the slowest of those that it needs at once.
-func (m *model) copying(reads int, utilisation float64) float64 {
+// copying returns the time of one repair if the disks of sources and targets have some utilisation.
+// Processor sharing stretches each stream, and a repair waits for the slowest of those that it needs at once.
+func (m *model) copying(reads int, ofSources, ofTargets float64) float64 {
 	size := float64(m.planner.ReplicaBytes)
-	alone, others := size/float64(min(m.DiskSpeed, m.CardSpeed)), utilisation/(1-utilisation)
-	transfer := func(disks int) float64 {
-		took := float64(alone * (1 + float64(harmonic(disks)*others)))
+	alone := size / float64(min(m.DiskSpeed, m.CardSpeed))
+	transfer := func(disks int, utilisation float64) float64 {
+		took := float64(alone * (1 + harmonic(disks)*utilisation/(1-utilisation)))
 		if m.CopySpeed > 0 {
 			return max(took, size/float64(m.CopySpeed))
 		}
 		return took
 	}
 	if !m.planner.Coded { // one stream leads from the source's disk to the target's
-		return transfer(2)
+		return transfer(2, ofTargets)
 	}
-	return max(transfer(reads), size*float64(reads)/float64(m.CardSpeed)) + transfer(1)
+	return max(transfer(reads, ofSources), size*float64(reads)/float64(m.CardSpeed)) + transfer(1, ofTargets)
 }
 
 // copyingAmong returns the time of one repair if so many blocks need one.
@@ -67,6 +74,13 @@ func (c *crew) copyingAmong(blocks float64) float64 {
 	load := float64(min(1, blocks/c.streams) * loadSteps)
 	below := min(floor(load), loadSteps-1)
 	return c.copying[below] + float64((load-float64(below))*(c.copying[below+1]-c.copying[below]))
+}
+
+// backlog is the blocks that the faults of one have left for a crew to repair.
+type backlog struct {
+	all     float64
+	earlier float64 // those that were waiting before the last fault
+	urgent  float64 // those that all the faults have struck
 }
 
 // wait is how long a block waits for other blocks.
@@ -84,18 +98,25 @@ func (c *crew) usualWait(backlog, after float64, draws *sim.Stream) wait {
 	return wait{turn: turn - held, working: held + c.copyingAmong(backlog)}
 }
 
-// urgentWait draws the wait of a block among so many urgent ones. They are looked at first, but
-// priority overtakes no order that a DataNode holds. If that DataNode has no place left, the block
-// is passed over until the NameNode has been through the whole backlog, and then tries again.
-func (c *crew) urgentWait(urgent, backlog float64, draws *sim.Stream) wait {
-	place := float64(draws.Float64() * urgent)
-	w := wait{turn: place / c.scanned, working: c.held(backlog) + c.copyingAmong(backlog)}
-	if isPoissonBelow(c.reserved, place/c.machines, draws) { // the urgent ones before it have left a place
-		return w
+// urgentWait draws the wait of an urgent block. These are looked at first, but priority overtakes no
+// order that a DataNode holds. If that DataNode has no place left, the block is passed over until the
+// NameNode has been through the whole backlog, and then tries again.
+func (c *crew) urgentWait(b backlog, draws *sim.Stream) wait {
+	// Last copies lie unevenly, because racks hold pairs and fills differ. The factor is fitted.
+	const clumping = 2.5
+	place := float64(draws.Float64() * b.urgent)
+	ahead, refused := b.earlier+place, c.refused()
+	switch {
+	case c.reserved == 0: // the first tries of a round find the places that were freed since the last
+		refused *= min(1, c.stuck+place/c.freed) * min(1, ahead/(c.streams+c.places))
+	case isPoissonBelow(c.reserved, float64(clumping*place/c.machines), draws):
+		refused = 0
 	}
-	for left := backlog - c.places; left > 0 && draws.Float64() < c.refused(); left = float64(left*c.refused()) - 1 {
-		w.turn += left / c.scanned
+	w := wait{turn: place / c.scanned}
+	for left := b.all - c.streams - c.places; left > 0 && draws.Float64() < refused; left = float64(left*c.refused()) - 1 {
+		w.turn, ahead = w.turn+left/c.scanned, b.all
 	}
+	w.working = c.held(ahead) + c.copyingAmong(b.all)
 	return w
 }
 
@@ -109,9 +130,9 @@ func (c *crew) held(backlog float64) float64 {
 }
 
 // softMin returns the throughput of two stages with small buffers between them. Two that are equally
-// fast lose a quarter, because orders go to DataNodes at random. The exponent is fitted to that.
+// fast lose a fifth, because orders go to DataNodes at random. The exponent is fitted to that.
 func softMin(a, b float64) float64 {
-	const exponent = 2.5
+	const exponent = 3.5
 	slow, fast := min(a, b), max(a, b)
 	return slow / dist.Exp(dist.Log(1+dist.Exp(float64(exponent*dist.Log(slow/fast))))/exponent)
 }

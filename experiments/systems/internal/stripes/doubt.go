@@ -5,10 +5,17 @@ package stripes
 // direction.
 type doubt struct{ down, up float64 }
 
+// By these factors a wait for other blocks differs from that in runs with messages, if repair is
+// mostly idle. Half of the share of the time in which it is busy is added.
+const (
+	usualDoubt  = 1.25
+	urgentDoubt = 1.6
+)
+
 var (
 	certain = doubt{1, 1}
 	// driftDoubt is that of a repair that leaves a more crowded layout, which depends on the fills.
-	driftDoubt = doubt{1.4, 1.4}
+	driftDoubt = doubt{2, 2}
 )
 
 func (d doubt) and(other doubt) doubt { return doubt{d.down * other.down, d.up * other.up} }
@@ -19,8 +26,7 @@ func (d doubt) and(other doubt) doubt { return doubt{d.down * other.down, d.up *
 func (m *mover) doubtOf(b *block) doubt {
 	d := certain
 	if b.repair.waits() {
-		d.down += float64((m.queue.doubt - 1) * b.repair.queued)
-		d.up = d.down
+		d = doubt{b.repair.doubt, b.repair.doubt}
 	}
 	if b.readable && hasSilentSource(b) {
 		d.up *= 1 + m.queue.stalling

@@ -16,22 +16,17 @@ type queue struct {
 
 	// The DataNode that is to get a fragment rebuilds it. Where racks are few, that must often be
 	// one in the rack of the lost fragment, so this rack does the work for a share of the blocks.
-	fleet, rack crew
-	confined    float64
+	fleet, rack, rackMates crew // the last is a rack without the DataNode that is struck
+	confined               float64
 
 	busy     float64   // the share of the time in which the fleet repairs
 	jobs     []float64 // for how long faults keep it busy: a sample of each hazard
 	upTo     []float64 // the part of busy that is due to the jobs up to each one
-	doubt    float64   // the factor by which a real wait may differ
 	stalling float64   // see model.stalling
 }
 
-const (
-	// idleDoubt covers the errors of the mean wait after one fault, against runs with messages.
-	idleDoubt = 1.3
-	// busyMax is where the model ends: faults then break so many orders that queues grow faster.
-	busyMax = 0.5
-)
+// busyMax is where the model ends: faults then break so many orders that queues grow faster.
+const busyMax = 0.5
 
 func (m *model) newQueue() queue {
 	// These draws are part of the model, so the seed does not change them.
@@ -39,9 +34,9 @@ func (m *model) newQueue() queue {
 	q := queue{blocks: float64(m.planner.Blocks), width: float64(m.width)}
 	q.usual, _ = m.planner.Queue(m.planner.Place(&draws)[1:])
 	reads, confined := m.tryRepairs(&draws)
-	// The struck DataNode helps its rack if it has other disks, or returns empty.
-	rack := max(1, float64(m.machines)/float64(len(m.Racks))-0.5)
-	q.fleet, q.rack, q.confined = m.newCrew(float64(m.machines), reads), m.newCrew(rack, reads), confined
+	rackSize := float64(m.machines) / float64(len(m.Racks))
+	q.fleet, q.confined = m.newCrew(float64(m.machines), reads), confined
+	q.rack, q.rackMates = m.newCrew(rackSize, reads), m.newCrew(max(1, rackSize-1), reads)
 	const jobsPerHazard = 1024
 	for i := range m.hazards {
 		z := &m.hazards[i]
@@ -54,7 +49,6 @@ func (m *model) newQueue() queue {
 			q.jobs, q.upTo = append(q.jobs, job), append(q.upTo, q.busy)
 		}
 	}
-	q.doubt = idleDoubt + q.busy/2
 	q.stalling = m.stalling(&q)
 	return q
 }
@@ -120,8 +114,8 @@ func (q *queue) batch(reach float64) float64 {
 func (q *queue) copiedWithin(dead, reach float64) float64 {
 	reach = min(reach, reachMax)
 	gain, struck := reach/(1-reach), float64(reach*q.fleet.machines)
-	if struck < q.rack.machines {
-		gain = float64((1-q.confined)*gain) + q.confined*struck/q.rack.machines
+	if struck < q.rackMates.machines {
+		gain = float64((1-q.confined)*gain) + q.confined*struck/q.rackMates.machines
 	}
 	return q.repairedWithin(dead, reach) * gain
 }

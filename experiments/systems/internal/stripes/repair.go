@@ -13,10 +13,7 @@ type repair struct {
 	queue   int
 	working float64 // see wait
 	pending []ordered
-
-	// queued is the share of the present wait that is due to other blocks. Only that part is
-	// modelled; the rest is the protocol's timers and the block's own bytes.
-	queued float64
+	doubt   float64 // the factor by which the present wait may be wrong
 }
 
 // ordered is a replica that is being made.
@@ -72,38 +69,51 @@ func (m *mover) attend(b *block) (moved int) {
 // enqueue draws how long a block waits that joins a queue now.
 func (m *mover) enqueue(b *block, queue int) {
 	r, q := &b.repair, &m.queue
-	urgent, all, confined := m.backlog(b)
-	// A confined block waits for its rack only if that takes longer than the fleet would.
-	c, backlog := &q.fleet, all
-	if confined/q.rack.drain > all/q.fleet.drain {
-		c, backlog = &q.rack, confined
-	}
+	c, work := m.bottleneck(b)
 	var w wait
+	doubt := usualDoubt
 	if queue < q.usual {
-		w = c.urgentWait(urgent, backlog, &m.draws)
+		w, doubt = c.urgentWait(work, &m.draws), urgentDoubt
 	} else {
-		w = c.usualWait(backlog, q.background(&m.draws), &m.draws)
+		w = c.usualWait(work.all, q.background(&m.draws), &m.draws)
 	}
 	r.due, r.queue, r.working = b.now+m.beatPart()+w.turn, queue, w.working
-	r.queued = (w.turn + w.working - c.copying[0]) / (w.turn + w.working + m.Heartbeat.Seconds())
+	// Only the time that is due to other blocks is modelled. The rest is timers and the block's own bytes.
+	modelled := (w.turn + w.working - c.copying[0]) / (w.turn + w.working + m.Heartbeat.Seconds())
+	r.doubt = 1 + float64(modelled*(doubt+float64(q.busy/2)-1))
 }
 
-// backlog returns how many blocks all faults of this one have struck, how many any of them has
-// left to be repaired, and how many of these share a rack with this one's repair. An earlier
-// fault's blocks are repaired up to a random point.
-func (m *mover) backlog(b *block) (urgent, all, confined float64) {
-	urgent = m.queue.blocks
+// bottleneck returns the crew for which a block waits, and its backlog. The blocks of an earlier fault
+// are repaired up to a random point. A confined block waits for its rack if that takes longer than
+// the fleet would.
+func (m *mover) bottleneck(b *block) (*crew, backlog) {
+	fleet, rack, racks := &m.queue.fleet, &m.queue.rack, uint64(0)
+	ofFleet, ofRack := backlog{urgent: m.queue.blocks}, backlog{}
 	for _, r := range b.replicas {
 		if r.counted {
 			continue
 		}
-		left := 1.0
+		left, earlier := 1.0, 0.0
 		if r.givenUp < b.now {
 			left = m.draws.Float64()
+			earlier = left
 		}
-		urgent, all, confined = urgent*r.company, all+float64(left*r.batch), max(confined, left*r.confined)
+		ofFleet.all += float64(r.batch * left)
+		ofFleet.earlier += float64(r.batch * earlier)
+		ofFleet.urgent *= r.company * left
+		if r.confined == 0 {
+			continue
+		}
+		racks++
+		if m.draws.Below(racks) == 0 { // one DataNode rebuilds all fragments, in any of their racks
+			rack, ofRack = r.crew, backlog{all: r.confined * left, earlier: r.confined * earlier}
+		}
 	}
-	return urgent, all, confined
+	if ofRack.all/rack.drain <= ofFleet.all/fleet.drain {
+		return fleet, ofFleet
+	}
+	ofRack.urgent = ofFleet.urgent * ofRack.all / ofFleet.all
+	return rack, ofRack
 }
 
 // order lets the NameNode order what the block lacks. If no DataNode can take it, the block

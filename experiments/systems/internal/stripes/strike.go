@@ -192,6 +192,11 @@ func (m *mover) cause(b *block, z *hazard) cause {
 	sparesRacks := isSingle || z.Picks > 0
 	if sparesRacks && m.draws.Float64() < m.queue.confined {
 		why.confined = m.queue.confined * why.batch / float64(max(1, min(int(z.Picks), len(m.Racks))))
+		why.crew = &m.queue.rackMates
+		returnsEarly := z.Harm != Silences && seconds(z.Length.Mean()) < why.confined/why.crew.drain/2
+		if returnsEarly || !m.closes(z.Harm) { // the struck DataNode helps
+			why.crew = &m.queue.rack
+		}
 	}
 	return why
 }
