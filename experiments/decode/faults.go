@@ -47,7 +47,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 				d.Errorf(cmp.Or(entry.Value.Get(param), entry.Key), "%w", err)
 			}
 		}
-		if before := expected; before <= experiments.EpisodesMax {
+		if before := expected; before <= experiments.EpisodesMax && !s.Computed() {
 			expected += fault.Expected(s.Window.End()) * float64(schedules(s, &fault))
 			d.atMost(entry.Key, expected, experiments.EpisodesMax, "fault occurrences")
 		}

@@ -98,10 +98,11 @@ func (a *answer) pointsTable(primary experiments.Expression, narrow bool) string
 	t.AppendHeader(head)
 	for i := range a.result.Variants[:min(len(a.result.Variants), pointsShown)] {
 		v := &a.result.Variants[i]
-		for _, m := range v.Metrics {
-			if m.Expression.Text == primary.Text {
-				t.AppendRow(append(a.point(v, m, narrow), a.values(v, beside)...))
-			}
+		m, _ := v.Metric(primary.Text)
+		// Among simulated variants, a computed one may lack the primary measure, and have those beside it.
+		if m.Expression.Text == primary.Text || v.Scenario.Computed() {
+			m.Expression = primary
+			t.AppendRow(append(a.point(v, m, narrow), a.values(v, beside)...))
 		}
 	}
 	AlignRight(t, texts+1, len(head)-texts)
