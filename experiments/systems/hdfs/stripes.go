@@ -9,7 +9,6 @@ import (
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/param"
 	"nines/experiments/systems/internal/stripes"
-	protocol "nines/nodes/storage/hdfs"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -80,9 +79,6 @@ func (o *options) limits(s *experiments.Scenario, name string, r stripes.Result)
 	isLossRate := func(e experiments.Expression) bool { return e.Measure.Name == "loss-rate" && e.Args["system"] == name }
 	if !slices.ContainsFunc(s.Measures, isLossRate) {
 		return all
-	}
-	if o.Options.Placement == protocol.Copysets {
-		all = append(all, caveat.About(caveat.Copysets, name))
 	}
 	return append(all, caveat.About(caveat.LossPerBlock, name))
 }

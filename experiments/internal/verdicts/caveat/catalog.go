@@ -29,7 +29,6 @@ var major = []entry{
 		text:   "Layouts drift, because repairs crowd the fragments of a block, so the numbers are those of the first {1}.",
 		remedy: "Set measure.to to the time that the data is kept.",
 	},
-	{code: Copysets, text: "The loss rate cannot compare copysets with other placements: they make losses rarer and larger, at the same rate per block."},
 	{
 		code: MissingCall, direction: Optimistic,
 		warning: "failures of the dependencies under missing-calls ({few}) are not counted",

@@ -10,7 +10,6 @@ const (
 	ReadableOnly      Code = "readable-is-not-served"
 	NoEstimate        Code = "no-estimate"
 	LayoutsDrift      Code = "layouts-drift"
-	Copysets          Code = "copysets-not-compared"
 	Unreached         Code = "unreached-system"
 	MissingCall       Code = "missing-call"
 	GuessedMix        Code = "guessed-mix"
