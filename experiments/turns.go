@@ -59,28 +59,48 @@ func (w *World) within(u unit, kind *FaultKind) []nodes.ID {
 
 // SitesOf returns the sites of each-site(of), in the order of the scenario. The selector makes no choice.
 func (s *Scenario) SitesOf(of Selector) []string {
-	return slices.DeleteFunc(s.SiteNames(), func(site string) bool { return site == "" || !s.isAt(of, site) })
+	meant := make(map[string]bool)
+	s.markSites(of, meant)
+	return slices.DeleteFunc(s.SiteNames(), func(site string) bool { return site == "" || !meant[site] })
 }
 
-// isAt tells whether a selector names a site or its region, or has a machine there.
-func (s *Scenario) isAt(of Selector, site string) bool {
-	if of.Any != nil {
-		return slices.ContainsFunc(of.Any, func(one Selector) bool { return s.isAt(one, site) })
+// markSites marks the sites that a selector names, by themselves or by their region, or where it has a machine.
+func (s *Scenario) markSites(of Selector, marked map[string]bool) {
+	for _, one := range of.Any {
+		s.markSites(one, marked)
 	}
 	meant, known := s.place(of.Name)
-	if !known || !(place{zone: meant.zone, site: meant.site}).contains(place{zone: s.zoneOf(site), site: site}) {
-		return false
+	if of.Any != nil || !known {
+		return
 	}
-	isHere := func(other Site) bool { return other.Name == site && other.Machines > 0 }
+	for _, site := range s.sitesWith(of.Name, meant) {
+		if (place{zone: meant.zone, site: meant.site}).contains(place{zone: s.zoneOf(site), site: site}) {
+			marked[site] = true
+		}
+	}
+}
+
+// sitesWith returns the sites that have a machine of a name. If it is of no system, these are all.
+func (s *Scenario) sitesWith(name string, meant place) (sites []string) {
+	var hosts []Site
 	switch p := s.System(meant.system); {
+	case p == nil && meant.site != "":
+		return []string{meant.site}
 	case p == nil:
-		return true
+		return s.SiteNames()
 	case meant.role == roleBalancer:
-		return slices.ContainsFunc(p.Asked(), func(other Site) bool { return isHere(other) && meansBalancerAt(of.Name, p.Name, other) })
+		hosts = slices.DeleteFunc(slices.Clone(p.Asked()), func(site Site) bool { return !meansBalancerAt(name, p.Name, site) })
 	case p.Scheduled() && meant.machine == 0: // its pods may move to any of these nodes
-		return slices.ContainsFunc(s.Hosts(p.On), isHere)
+		hosts = s.Hosts(p.On)
+	default:
+		hosts = s.Hosts(name)
 	}
-	return slices.ContainsFunc(s.Hosts(of.Name), isHere)
+	for _, site := range hosts {
+		if site.Machines > 0 {
+			sites = append(sites, site.Name)
+		}
+	}
+	return sites
 }
 
 // meansBalancerAt tells whether a name such as web.balancer or web.balancer.A means one at a site.
