@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/experiments/policies"
@@ -23,10 +24,13 @@ func (d *decoder) advise(f *experiments.File, more caveat.List) {
 func advice(f *experiments.File) caveat.List {
 	a := adviser{advised: make(map[string]bool)}
 	for _, s := range f.Scenarios() {
-		if s.Computed() { // the advice is about runs, and a computation refuses what it cannot honour
+		a.scenario = s
+		for _, c := range computed.Systems(s) {
+			a.ask("systems."+c.Name, s.System(c.Name).Options)
+		}
+		if s.Computed() { // all other advice is about runs
 			continue
 		}
-		a.scenario = s
 		for _, p := range s.Systems {
 			a.ask("systems."+p.Name, p.Options)
 			a.say("systems."+p.Name, hidesLosses(s, &p))

@@ -203,6 +203,9 @@ func (o *options) checkSizes() (string, error) {
 func (o *options) Advice(s *experiments.Scenario) string {
 	name := s.NameOf(o)
 	all := o.shortStripes()
+	if o.Computes() {
+		return strings.Join(all, "")
+	}
 	for _, l := range loadsOf(s, name) {
 		reads, writes := asks(l, ask.Read), asks(l, ask.Write)
 		if share := shared.Beyond(l, o.settings().Files); reads && share > 0.01 && o.Files > 0 {
@@ -236,7 +239,7 @@ func (o *options) shortStripes() []string {
 	coded := o.settings()
 	coded.Erasure.PerMillion = 1e6
 	e := coded.Erasure
-	stored, fragments := int64(protocol.NewPlanner(coded, nil).Width), e.Data+e.Local+e.Parity
+	stored, fragments := protocol.NewPlanner(coded, nil).Width, e.Data+e.Local+e.Parity
 	if stored == fragments {
 		return nil
 	}

@@ -18,7 +18,7 @@ import (
 // fleet translates a scenario for `fidelity: stripes`. What that cannot honour is refused: the error
 // is about a key of the system, or else about a fault.
 func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet, key, fault string, err error) {
-	key, err = o.checkFleet(s)
+	key, err = o.checkFleet(s, s.System(name))
 	if err != nil {
 		return nil, key, "", err
 	}
@@ -55,7 +55,7 @@ func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet,
 func strikesNobody(t experiments.Target) bool { return len(t.Groups) == 1 && t.Groups[0].None }
 
 // checkFleet refuses the keys that would change the result, and that one block cannot honour.
-func (o *options) checkFleet(s *experiments.Scenario) (string, error) {
+func (o *options) checkFleet(s *experiments.Scenario, p *experiments.Placed) (string, error) {
 	refuse := func(key, reason string) (string, error) {
 		return key, errors.New("fidelity: stripes " + reason + "; remove that, or set fidelity: counters")
 	}
@@ -73,6 +73,10 @@ func (o *options) checkFleet(s *experiments.Scenario) (string, error) {
 		return refuse("placement", "assumes that the whole fleet repairs a DataNode's blocks, so it cannot honour `placement: copysets`")
 	case o.paired():
 		return refuse("coordinator", "assumes that the NameNode never fails, so it cannot honour `coordinator`")
+	case p.Supervisor != nil:
+		return refuse("supervisor", "takes the length of a fault from the fault, so it cannot honour `supervisor`")
+	case p.On != "":
+		return refuse("on", "gives each DataNode a machine of its own, so it cannot honour `on`")
 	case c.Uplink > 0 || len(c.Of) > 0:
 		return refuse("fidelity", "cannot honour `links.uplink`, which would slow down repairs")
 	case c.Core > 0:
@@ -118,13 +122,16 @@ func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) 
 		return h, fmt.Errorf("it knows crash, kill, pause, partition, amnesia and fail, but not %s", f.Kind.Name)
 	}
 	h.Harm = harm
-	switch key := unhonoured(f); {
+	key := unhonoured(f)
+	switch {
 	case key != "":
 		return h, fmt.Errorf("it cannot honour `%s`", key)
 	case len(f.Target.Groups) > 1:
 		return h, errors.New("name only the one group that is cut off")
 	case harm == stripes.FailsDisk:
 		err = t.aimAtDisks(&h, f.Target)
+	case f.Target.Sites != nil:
+		err = t.aimAtSites(&h, *f.Target.Sites)
 	default:
 		err = t.aimAtMachines(&h, f.Target)
 	}
@@ -133,10 +140,7 @@ func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) 
 
 // unhonoured returns a key of a fault that stripes cannot honour, if it has one.
 func unhonoured(f *experiments.Fault) string {
-	repair := new(experiments.Repair)
-	if repaired, ok := f.Harm.(experiments.Repaired); ok {
-		repair = repaired.Repair()
-	}
+	repair := repairOf(f)
 	switch {
 	case f.Follows != "":
 		return "follows"
@@ -158,16 +162,22 @@ func unhonoured(f *experiments.Fault) string {
 	return ""
 }
 
+// repairOf returns how the disks of a fault are replaced. Other faults have the zero value.
+func repairOf(f *experiments.Fault) *experiments.Repair {
+	repaired, ok := f.Harm.(experiments.Repaired)
+	if !ok {
+		return new(experiments.Repair)
+	}
+	return repaired.Repair()
+}
+
 // schedule gives a hazard the rate and the length of a fault.
 func schedule(h *stripes.Hazard, f *experiments.Fault) error {
 	gap, key := f.Life, "life"
 	if f.Every != nil {
 		gap, key, h.Overlaps = f.Every, "every", true
 	}
-	h.Length = f.Mend
-	if repaired, ok := f.Harm.(experiments.Repaired); ok && repaired.Repair().Time != nil {
-		h.Length = repaired.Repair().Time
-	}
+	h.Length = cmp.Or(repairOf(f).Time, f.Mend)
 	if f.Lasts {
 		h.Length = dist.Constant(f.For)
 	}
@@ -176,6 +186,8 @@ func schedule(h *stripes.Hazard, f *experiments.Fault) error {
 		return errors.New("it strikes once; give it a rate, such as `mtbf: 30d`")
 	case !dist.IsExponential(gap):
 		return fmt.Errorf("it needs a constant rate, so `%s` must be exponential", key)
+	case gap.Mean() < 1:
+		return fmt.Errorf("`%s` must be above 0s", key)
 	case h.Length == nil:
 		return errors.New("it never ends; give it `repair` or `mttr`")
 	case h.Length.Mean() > float64(sim.Never):
@@ -200,6 +212,17 @@ func (t *translator) aimAtDisks(h *stripes.Hazard, target experiments.Target) er
 	return nil
 }
 
+func (t *translator) aimAtSites(h *stripes.Hazard, of experiments.Selector) error {
+	sites := t.scenario.SitesOf(of)
+	for _, site := range sites {
+		if t.racks[site] != nil {
+			h.Units = append(h.Units, t.racks[site])
+		}
+	}
+	isStruck := func(site experiments.Site) bool { return slices.Contains(sites, site.Name) }
+	return checkAim(h, slices.ContainsFunc(t.options.nameNodes, isStruck))
+}
+
 func (t *translator) aimAtMachines(h *stripes.Hazard, target experiments.Target) error {
 	of := target.Groups[0]
 	isBurst := of.Counted() && !target.Each
@@ -209,28 +232,32 @@ func (t *translator) aimAtMachines(h *stripes.Hazard, target experiments.Target)
 	machines := t.scenario.Machines(of)
 	var dataNodes []int
 	for _, machine := range machines {
-		if i, isDataNode := t.index[machine]; isDataNode {
+		i, isDataNode := t.index[machine]
+		if isDataNode {
 			dataNodes = append(dataNodes, i)
 		}
 	}
 	slices.Sort(dataNodes)
 	switch {
-	case len(dataNodes) == 0:
-		return errors.New("it strikes no DataNode, and stripes assume that nothing else fails")
-	case h.Harm == stripes.Wipes && len(dataNodes) < len(machines):
-		return errors.New("it can wipe the NameNode, which loses all blocks; aim it at DataNodes, or give the NameNode a site of its own")
-	case isBurst:
-		h.Units, h.Picks, h.Pool = [][]int{dataNodes}, min(of.Random, int64(len(machines))), int64(len(machines))
-	case target.EachMachine():
-		h.Units = singly(dataNodes)
+	case dataNodes == nil:
 	case target.Each:
-		for _, site := range t.scenario.SitesOf(*target.Sites) {
-			if t.racks[site] != nil {
-				h.Units = append(h.Units, t.racks[site])
-			}
-		}
+		h.Units = singly(dataNodes)
 	default:
 		h.Units = [][]int{dataNodes}
+	}
+	if isBurst {
+		h.Picks, h.Pool = min(of.Random, int64(len(machines))), int64(len(machines))
+	}
+	return checkAim(h, len(dataNodes) < len(machines))
+}
+
+// checkAim refuses a fault whose harm to the NameNode would be all or most of its harm.
+func checkAim(h *stripes.Hazard, strikesNameNode bool) error {
+	switch {
+	case h.Units == nil:
+		return errors.New("it strikes no DataNode, and stripes assume that nothing else fails")
+	case h.Harm == stripes.Wipes && strikesNameNode:
+		return errors.New("it can wipe the NameNode, which loses all blocks; aim it at DataNodes, or give the NameNode a site of its own")
 	}
 	return nil
 }

@@ -188,6 +188,7 @@ func TestStripesWithholdWhatTheyCannotEstimate(t *testing.T) {
 	for want, settings := range map[string][]string{
 		"repair is busy":         {"systems.fs.files=100000", "measure.to=1d", "faults.a={fail: each(disk), mtbf: 1h, repair: 1m}"},
 		"too rare to be sampled": {"sites={" + strings.Join(zones, ", ") + "}", "systems.fs.erasure={data: 6, parity: 3}", "faults.a={crash: z1x, mtbf: 1y, mttr: 1h}"},
+		"raise copy-timeout":     {"systems.fs={files: 1000, copy-speed: 10kB/s}", "faults.a={fail: each(disk), mtbf: 50y, repair: 1d}"},
 		"none of the sampled":    {"faults.a={crash: rack1, mtbf: 1y, mttr: 1h}"},
 	} {
 		got := follow(t, fleetOf(t, fleet, settings...), 1).Unreadable
@@ -203,6 +204,7 @@ func TestStripesRefuseByName(t *testing.T) {
 		"systems.fs.capacity=1TB":                "`capacity`",
 		"systems.fs.placement=copysets":          "`placement: copysets`",
 		"systems.fs.erasure={share: 50%}":        "`erasure.share`",
+		"systems.fs.supervisor=10s":              "`supervisor`",
 		"systems.fs.files=0":                     "`files`",
 		"links.uplink=1GB/s":                     "`links.uplink`",
 		"links.core=1GB/s":                       "`links.core`",

@@ -105,13 +105,14 @@ func (o *options) repairParams() []param.Param {
 
 func (o *options) nameNodeParams() []param.Param {
 	f, pair := &o.Failover, param.Unless(o.paired, "there is one NameNode: for two, name a coordinator")
+	restarts := param.Unless(func() bool { return !o.Computes() }, "fidelity: stripes assumes that the NameNode never fails")
 	return []param.Param{
 		{Name: "namenodes", Label: "NameNodes", Value: param.Places(&o.nameNodes),
 			Doc: "where the NameNodes run, on machines in addition to the DataNodes. Default: one at " +
 				"the first site, or with `coordinator` one at each of the first two sites"},
-		{Name: "safe-mode", Value: param.Group(&o.safeMode, "threshold"), Default: "99.9%",
+		{Name: "safe-mode", Value: param.Group(&o.safeMode, "threshold"), Default: "99.9%", Idle: restarts,
 			Doc: "after a restart, the NameNode rejects writes and schedules no re-replication until DataNodes have reported enough blocks"},
-		{Name: "startup", Label: "NameNode startup time", Value: param.Maybe(&o.startup, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
+		{Name: "startup", Label: "NameNode startup time", Value: param.Maybe(&o.startup, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }), Idle: restarts,
 			Doc: "how long a restarted NameNode takes to load its namespace image (fsimage); by default 5s per million blocks"},
 		{Name: "coordinator", Value: param.Text(&o.coordinator),
 			Doc: "enables NameNode high availability. Give the name of a system of kind `coordinator`, which elects the active one " +

@@ -1,7 +1,6 @@
 package stripes
 
 import (
-	"fmt"
 	"slices"
 
 	"nines/experiments/stats"
@@ -28,19 +27,29 @@ type Estimate struct {
 	Withheld         string // why there is no estimate; the numbers then mean nothing
 }
 
+// Why there is no estimate.
+const (
+	tooBusy       = "repair is busy more than half of the time, which stripes do not model; set fidelity: counters"
+	ordersExpire  = "repairs take longer than copy-timeout, so the NameNode orders them again, which stripes do not model; raise copy-timeout"
+	rareLayouts   = "a fault strikes several racks at once, and layouts that are crowded there are too rare to be sampled"
+	tooMany       = "a block meets too many faults to follow; shorten measure.to, or set fidelity: counters"
+	unseen        = "none of the sampled combinations of faults leads to it"
+	doubtful      = "it depends too much on how long repairs wait, which stripes only approximate"
+	noisy         = "it rests on too few of the sampled histories"
+	unitsCross    = "the targets of two faults overlap, and neither contains the other"
+	burstsOfDisks = "it is not computed for bursts of disk failures on DataNodes with several disks"
+)
+
 // How much work an estimate gets. A step is one change of a block, and takes a few microseconds.
 const (
-	batchSteps   = 15_000
-	pilotBatches = 4  // they only teach the strata
-	batchesMin   = 20 // then the precision is looked at, and again after as many
-	usualSteps   = 350_000
-	extraSteps   = 1_000_000 // for rough estimates
-	stepsMax     = 8_000_000
+	stepsPerHazard = 14_000 // of a batch, for up to hazardsCounted
+	hazardsCounted = 2
+	pilotBatches   = 4  // they only teach the strata
+	usualBatches   = 20 // as many follow if an estimate is rough
+	stepsMax       = 8_000_000
 
-	// Half the width of an interval from sampling, over the value.
-	errorPrecise = 0.02
-	errorRough   = 0.3
-
+	// errorRough is half the width of a rough interval from sampling, over its value.
+	errorRough = 0.15
 	// spreadMax is by which factor an end of an interval may differ from its value.
 	spreadMax = 10
 )
@@ -50,24 +59,27 @@ const (
 func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() bool) (Result, error) {
 	m := newModel(f)
 	s, r := m.newSampler(), Result{Unwritable: m.unwritable()}
-	if m.queue.busy > busyMax {
-		return r.withholding(fmt.Sprintf("repair is busy more than %.0f%% of the time, which stripes do not model; set fidelity: counters", 100*busyMax)), nil
-	}
-	if !s.layouts.survey(m) {
-		return r.withholding("a fault strikes several racks at once, and layouts that are crowded there are too rare to be sampled"), nil
+	repeated, crowding := m.repeatedOrders()
+	switch {
+	case m.queue.busy > busyMax:
+		return r.withholding(tooBusy), nil
+	case crowding:
+		return r.withholding(ordersExpire), nil
+	case !s.layouts.survey(m):
+		return r.withholding(rareLayouts), nil
 	}
 	key := sim.NewKey(seed, 0, "stripes", sim.NoEntity)
 	var batches []tally
-	for n := uint64(0); !s.hasEnough(batches); n++ {
+	for n := uint64(0); !areEnough(batches); n++ {
 		if interrupted != nil && interrupted() {
 			return Result{}, sim.ErrInterrupted
 		}
 		s.draws = key.At(0, n)
 		t := s.batch()
 		if s.gaveUp() {
-			return r.withholding("a block meets too many faults to follow; shorten measure.to, or set fidelity: counters"), nil
+			return r.withholding(tooMany), nil
 		}
-		s.strata.learn(&t, batchSteps)
+		s.strata.learn(&t, s.batchSteps)
 		if n >= pilotBatches {
 			batches = append(batches, t)
 		}
@@ -76,6 +88,9 @@ func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() boo
 	r.Unreadable, r.Degraded = m.estimate(batches, unreadable, confidence), m.estimate(batches, degraded, confidence)
 	r.Losses = m.estimate(batches, losses, confidence)
 	r.Traffic = m.estimate(batches, traffic, confidence).times(float64(m.planner.ReplicaBytes) / float64(m.planner.Bytes))
+	if repeated {
+		r.Traffic = Estimate{Withheld: ordersExpire}
+	}
 	r.Drifts = s.drifts
 	return r, nil
 }
@@ -87,20 +102,18 @@ func (r Result) withholding(reason string) Result {
 	return r
 }
 
-// hasEnough tells whether the estimates are precise, or have had their share of work.
-func (s *sampler) hasEnough(batches []tally) bool {
+func areEnough(batches []tally) bool {
 	const confidence = 0.95
-	if len(batches) == 0 || len(batches)%batchesMin != 0 {
-		return false
+	if len(batches) != usualBatches {
+		return len(batches) == 2*usualBatches
 	}
-	largest := 0.0
 	for quantity := range quantities {
 		i := sampled(batches, quantity, confidence)
-		if i.Value > 0 {
-			largest = max(largest, (i.High-i.Low)/2/i.Value)
+		if i.High-i.Low > 2*errorRough*i.Value {
+			return false
 		}
 	}
-	return largest <= errorPrecise || largest <= errorRough && s.steps >= usualSteps || s.steps >= extraSteps
+	return true
 }
 
 func sampled(batches []tally, quantity int, confidence float64) stats.Interval {
@@ -145,32 +158,32 @@ func (m *model) estimate(batches []tally, quantity int, confidence float64) Esti
 	case m.isImpossible(quantity):
 		return Estimate{Exact: true}
 	case all.value == 0:
-		return Estimate{Withheld: "none of the sampled combinations of faults leads to it"}
+		return Estimate{Withheld: unseen}
 	}
 	i, down, up := sampled(batches, quantity, confidence), all.value/all.low, all.high/all.value
 	e := Estimate{Value: i.Value, Low: i.Low / down, High: i.High * up, Samples: int64(len(batches))}
 	if quantity == unreadable || quantity == degraded {
 		e.High = min(e.High, 1)
 	}
-	switch isNarrow := e.Low*spreadMax >= e.Value && e.High <= e.Value*spreadMax; {
-	case isNarrow:
+	switch {
+	case e.Low*spreadMax >= e.Value && e.High <= e.Value*spreadMax:
 		return e
 	case up >= i.High/i.Value && i.Low > 0:
-		return Estimate{Withheld: "it depends too much on how long repairs wait, which stripes only approximate"}
+		return Estimate{Withheld: doubtful}
 	}
-	return Estimate{Withheld: "it rests on too few of the sampled histories"}
+	return Estimate{Withheld: noisy}
 }
 
 // isImpossible tells whether no fault can cause a quantity.
 func (m *model) isImpossible(quantity int) bool {
 	return !slices.ContainsFunc(m.hazards, func(z hazard) bool {
-		switch {
-		case z.Harm != Silences:
-			return true
-		case quantity == traffic:
-			return seconds(dist.Largest(z.Length)) > (m.planner.DeadAfter - m.Heartbeat).Seconds()
+		switch quantity {
+		case losses:
+			return z.Harm != Silences
+		case traffic:
+			return m.startsRepairs(&z)
 		}
-		return quantity != losses
+		return true
 	})
 }
 

@@ -129,3 +129,6 @@ func (z *hazard) load() float64 { return float64(z.rate * seconds(z.Length.Mean(
 
 // closes tells whether a harm keeps a DataNode from taking new replicas.
 func (m *model) closes(h Harm) bool { return h != FailsDisk || m.Disks == 1 }
+
+// followsAll tells whether a hazard is followed also where it misses the block.
+func (m *model) followsAll(z *hazard) bool { return m.watchesAll && m.closes(z.Harm) }

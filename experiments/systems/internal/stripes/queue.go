@@ -95,6 +95,29 @@ func (q *queue) background(draws *sim.Stream) (wait float64) {
 	return wait
 }
 
+// repeatedOrders tells whether an order of some fault's blocks takes so long that the NameNode gives it
+// again, and whether the repetitions then take streams that other blocks need.
+func (m *model) repeatedOrders() (repeated, crowding bool) {
+	c := &m.queue.fleet
+	expiry := 1.5 * m.CopyTimeout.Seconds() // on average, because it is checked once in each time-out
+	for i := range m.hazards {
+		if !m.startsRepairs(&m.hazards[i]) {
+			continue
+		}
+		batch := m.queue.batch(m.hazards[i].reach)
+		orders := (c.held(batch) + c.copyingAmong(batch)) / expiry
+		repeated, crowding = repeated || orders > 1, crowding || orders > 1 && batch*orders > c.streams
+	}
+	return repeated, crowding
+}
+
+// startsRepairs tells whether a hazard can make the NameNode order a replica.
+func (m *model) startsRepairs(z *hazard) bool {
+	outlasts := seconds(dist.Largest(z.Length)) > (m.planner.DeadAfter - m.Heartbeat).Seconds()
+	hasRedundancy, hasSpare := m.width > m.data, m.machines > m.width
+	return hasRedundancy && (z.Harm != Silences || outlasts && hasSpare)
+}
+
 // detection returns the mean time until the NameNode gives up a silent DataNode.
 func (m *model) detection() float64 {
 	return m.planner.DeadAfter.Seconds() + m.planner.SearchEvery.Seconds()/2

@@ -38,8 +38,9 @@ type sampler struct {
 	spare    []*block
 	faults   []blow
 
-	stepsMax   int64 // it gives up there
-	splitSteps int64 // of this batch, without those of ageing
+	batchSteps float64 // that a batch should take
+	stepsMax   int64   // it gives up there
+	splitSteps int64   // of this batch, without those of ageing
 	depth      int
 	drifts     bool
 }
@@ -48,6 +49,7 @@ func (m *model) newSampler() *sampler {
 	return &sampler{
 		mover: mover{model: m, place: make([]int, m.machines)}, layouts: m.newLayouts(),
 		strata: strata{byKey: make(map[stratumKey]*stratum)}, stepsMax: stepsMax,
+		batchSteps: float64(stepsPerHazard * min(max(1, len(m.hazards)), hazardsCounted)),
 	}
 }
 
@@ -260,7 +262,7 @@ func (s *sampler) offer(b branch, key stratumKey) {
 // batch would otherwise split without end.
 func (s *sampler) brake() float64 {
 	const overrunMax = 2
-	return max(1, power(float64(s.splitSteps)/(overrunMax*batchSteps), 2))
+	return max(1, power(float64(s.splitSteps)/(overrunMax*s.batchSteps), 2))
 }
 
 // weightMin keeps weights and their squares within floating-point numbers.

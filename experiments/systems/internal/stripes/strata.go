@@ -81,7 +81,7 @@ func (s *strata) learn(batch *tally, steps float64) {
 // merit returns how much work a stratum deserves.
 func (s *strata) merit(one *stratum) float64 {
 	// The rare quantities need the most work.
-	priorities := [quantities]float64{unreadable: 1, losses: 0.5, degraded: 0.2, traffic: 0.3}
+	priorities := [quantities]float64{unreadable: 1, losses: 1, degraded: 0.2, traffic: 0.3}
 	const timePriority = 0.1
 	share := timePriority * one.seen.time / max(s.seen.time, weightMin)
 	for i, all := range s.seen.of {

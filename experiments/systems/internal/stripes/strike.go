@@ -25,7 +25,7 @@ func (z *hazard) isExposed(r *replica) bool { return !r.wiped && z.unitOf[r.Data
 // until the next call.
 func (m *mover) targets(b *block, hazard int) []target {
 	z, targets := &m.hazards[hazard], m.aimed[:0]
-	if m.watchesAll && m.closes(z.Harm) {
+	if m.followsAll(z) {
 		for unit := range z.Units {
 			targets = append(targets, target{unit: int32(unit)})
 			m.place[unit] = len(targets)
@@ -80,15 +80,21 @@ func (m *mover) blows(b *block, blows []blow) (_ []blow, total float64) {
 
 func (m *mover) burstBlows(b *block, hazard int, blows []blow) []blow {
 	z, exposed := &m.hazards[hazard], 0
+	if !z.Overlaps && slices.ContainsFunc(b.outages, func(o outage) bool { return o.hazard == hazard }) {
+		return blows
+	}
+	rate := z.strikes // a burst that misses the block also delays the next
+	if m.followsAll(z) {
+		rate = z.rate
+	}
 	for i := range b.replicas {
 		if z.isExposed(&b.replicas[i]) {
 			exposed++
 		}
 	}
 	for hits, chance := range z.hitChances(exposed) {
-		isFollowed := hits > 0 || m.watchesAll && m.closes(z.Harm)
-		if isFollowed && chance > 0 {
-			blows = append(blows, blow{hazard, hits, z.rate * chance})
+		if chance > 0 && (hits > 0 || m.followsAll(z)) {
+			blows = append(blows, blow{hazard, hits, rate * chance})
 		}
 	}
 	return blows
@@ -157,7 +163,7 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 		}
 	}
 	others, picks := int(z.Pool)-len(exposed), int(z.Picks)-blow.hits
-	if m.watchesAll && m.closes(z.Harm) {
+	if m.followsAll(z) {
 		for _, node := range z.Units[0] {
 			if slices.ContainsFunc(exposed, func(i int) bool { return b.replicas[i].DataNode == node }) {
 				continue
@@ -211,8 +217,8 @@ func (r *replica) suffer(harm Harm, why *cause) {
 
 // begin notes an outage. That of a disk matters only if it takes away a target of repairs.
 func (m *mover) begin(b *block, o outage) {
-	harm := m.hazards[o.hazard].Harm
-	if harm != FailsDisk || m.watchesAll && m.closes(harm) {
+	z := &m.hazards[o.hazard]
+	if z.Harm != FailsDisk || m.followsAll(z) {
 		b.outages = append(b.outages, o)
 	}
 }

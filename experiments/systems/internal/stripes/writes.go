@@ -22,12 +22,12 @@ const chanceMin = 1e-300
 // distribution of their lengths.
 func (m *model) unwritable() Estimate {
 	fleet, nested := m.nest()
-	burstsOfDisks := slices.ContainsFunc(m.hazards, func(z hazard) bool { return z.Picks > 0 && !m.closes(z.Harm) })
+	hasBurstsOfDisks := slices.ContainsFunc(m.hazards, func(z hazard) bool { return z.Picks > 0 && !m.closes(z.Harm) })
 	switch {
 	case !nested:
-		return Estimate{Withheld: "the targets of two faults overlap, and neither contains the other"}
-	case burstsOfDisks:
-		return Estimate{Withheld: "it is not computed for bursts of disk failures on DataNodes with several disks"}
+		return Estimate{Withheld: unitsCross}
+	case hasBurstsOfDisks:
+		return Estimate{Withheld: burstsOfDisks}
 	}
 	// A larger count cannot fall below the need, unless more bursts are in force than ever are.
 	needed := int(m.planner.Needed)
