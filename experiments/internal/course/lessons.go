@@ -4,7 +4,7 @@ package course
 var Lessons = []string{
 	"cap", "base", "cap-year", "pacelc", "sessions", "edge", "flash-sale",
 	"three-tier", "balancers", "heartbeat",
-	"failover", "split-brain", "raft", "two-phase", "shop", "breaker", "raid", "hdfs", "locality",
+	"failover", "split-brain", "raft", "two-phase", "shop", "breaker", "raid", "hdfs", "erasure", "locality",
 }
 
 // Unit is the shipped scenarios on one subject. Each builds on those before it.
@@ -23,6 +23,6 @@ var Units = []Unit{
 	{"Transactions and messages", []string{"sharding", "isolation", "two-phase", "idempotency", "queue", "backlog", "lost-log", "shop"}},
 	{"Overload", []string{"drowning", "breaker", "metastable", "dynamodb-2015", "cache", "rate-limit", "degrade", "slow-clients"}},
 	{"Running it", []string{"probes", "release", "autoscale", "connections", "pool", "alert", "restore"}},
-	{"Disks and storage", []string{"disk-seek", "raid", "parity-disk", "durability", "scale-up-or-out", "hdfs", "namenode", "lent-storage"}},
+	{"Disks and storage", []string{"disk-seek", "raid", "parity-disk", "durability", "scale-up-or-out", "hdfs", "erasure", "namenode", "lent-storage"}},
 	{"Batch jobs", []string{"word-count", "locality", "stragglers"}},
 }

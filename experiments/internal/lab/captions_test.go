@@ -53,6 +53,25 @@ var captionChecks = map[string]func(*tourist){
 		v.at(3).says("between %.0f hours", failed.Yearly[hour]*year.Minutes/60)
 		v.says("about %.1f%% stale", 100*stale.Yearly[hour])
 	},
+	"erasure": func(v *tourist) {
+		const rs, lrc = leftPane, rightPane
+		unreadable := func(pane int) (count float64) {
+			for _, line := range v.panel(pane, "where some blocks are").Lines {
+				if line.Heading.Bad {
+					count++
+				}
+			}
+			return count
+		}
+		saved := 1 - v.measure(lrc, "transferred(uplinks)")/v.measure(rs, "transferred(uplinks)")
+		v.at(2).says("moved %.0f%% less", 100*saved)
+		for _, pane := range []int{rs, lrc} {
+			v.at(3).means("can still read every block", unreadable(pane), 0, 0)
+		}
+		for _, pane := range []int{rs, lrc} {
+			v.at(4).means("are unreadable", unreadable(pane), 1, 7)
+		}
+	},
 	"failover": func(v *tourist) {
 		v.at(1).means("less than a second", v.measure(leftPane, "failover(store, crash, promotion)"), 0, 1)
 		v.at(3).means("third health check", v.gauge(leftPane, "failed health checks")+1, 3, 3)

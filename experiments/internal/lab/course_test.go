@@ -56,7 +56,7 @@ func TestEveryLessonOfTheCourseHasItsTourAndItsMeasure(t *testing.T) {
 		"cap-year": "yield(east+west)", "sessions": "latency(b, reads)", "edge": "latency(asia, p50)", "flash-sale": "latency(asia)",
 		"cap": "yield(left)", "base": "divergent(store)", "pacelc": "stale(users)", "three-tier": "yield(users)", "balancers": "sojourn(pool)", "heartbeat": "count(mistake)",
 		"failover": "yield(users)", "split-brain": "stale(left+right)", "raft": "amount(overwrite)", "breaker": "calls(users, failed)", "raid": "ios(array, writes)", "hdfs": "under-replicated(fs)",
-		"two-phase": "yield(waiters)", "shop": "repeated(pay)", "locality": "locality(jobs)",
+		"two-phase": "yield(waiters)", "shop": "repeated(pay)", "locality": "locality(jobs)", "erasure": "transferred(uplinks)",
 	}
 	for _, name := range course.Lessons {
 		s := lesson(t, name)

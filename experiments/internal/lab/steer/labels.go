@@ -11,6 +11,8 @@ var labels = map[string]string{
 	"links.default":         "Network delay",
 	"links.default.latency": "Network delay",
 	"links.default.loss":    "Message loss",
+	"faults.*.life":         "Time to failure of fault *",
+	"faults.*.repair":       "Repair time of fault *",
 	"faults.*.for":          "Duration of fault *",
 
 	"load.*.open":           "Request rate of *",
@@ -27,6 +29,8 @@ var labels = map[string]string{
 	"systems.*.machines.*":             "Machines of * at *",
 	"systems.*.replicas":               "Replicas of *",
 	"systems.*.replicas.*":             "Replicas of * at *",
+	"systems.*.erasure.data":           "Data fragments of *",
+	"systems.*.erasure.parity":         "Parity fragments of *",
 	"systems.*.copies":                 "Replication factor of *",
 	"systems.*.disks":                  "Disks per machine of *",
 	"systems.*.spares":                 "Spare disks of *",

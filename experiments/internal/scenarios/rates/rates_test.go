@@ -182,7 +182,8 @@ func TestEachMachineOfEachLessonFailsOnce(t *testing.T) {
 			if _, err := rates.Assume(file, reg); err != nil {
 				t.Fatal(err)
 			}
-			s := *file.Variants[0]
+			hasMachines := func(v *experiments.Scenario) bool { return !v.Computed() }
+			s := *file.Variants[slices.IndexFunc(file.Variants, hasMachines)]
 			s.Faults = nil
 			w := s.Build(sim.Options{})
 			defer w.Engine.Close()
