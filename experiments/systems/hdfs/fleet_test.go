@@ -233,20 +233,3 @@ func TestStripesRefuseByName(t *testing.T) {
 		}
 	}
 }
-
-// BenchmarkStripes estimates one point with all four kinds of fault, in fleets of several sizes.
-func BenchmarkStripes(b *testing.B) {
-	for _, size := range []struct{ racks, machines int }{{10, 10}, {10, 100}, {10, 1000}, {250, 40}} {
-		b.Run(fmt.Sprintf("%dx%d", size.racks, size.machines), func(b *testing.B) {
-			f := fleetOf(b, fleet, fmt.Sprintf("sites={rack: {racks: %d, machines: %d}}", size.racks, size.machines),
-				"systems.fs={disks: 12, files: 1000000, size: 1GiB, erasure: {data: 10, parity: 4}}",
-				`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "lognormal(10m, 1.5)"}`,
-				"faults.b={fail: each(disk), mtbf: 50y, repair: 3d}",
-				`faults.c={crash: "random(2, fs.datanode)", every: exponential(90d), mttr: 1h}`,
-				"faults.d={crash: each-site(fs.datanode), mtbf: 2y, mttr: 2h}")
-			for b.Loop() {
-				follow(b, f, 1)
-			}
-		})
-	}
-}

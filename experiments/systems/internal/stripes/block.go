@@ -143,7 +143,7 @@ func (m *mover) assess(b *block) {
 	b.destroyed, b.lost = 0, false
 	if slices.ContainsFunc(b.replicas, func(r replica) bool { return r.wiped }) {
 		intact := m.those(b, isIntact)
-		b.destroyed, b.lost = m.planner.Lacks(intact), !m.planner.Decodes(intact)
+		b.destroyed, b.lost = m.planner.Lacks(intact), !b.readable && !m.planner.Decodes(intact)
 	}
 }
 

@@ -31,8 +31,6 @@
 //
 // # Sources
 //
-// Splitting with weights by stratum: T. E. Booth and J. S. Hendricks, Importance Estimation in Forward
-// Monte Carlo Calculations (1984), and G. A. Huber and S. Kim, Weighted-Ensemble Brownian Dynamics
-// Simulations (1996). One stripe for a fleet: D. Ford et al., Availability in Globally Distributed
-// Storage Systems (OSDI 2010).
+// The sampler is splitting with Russian roulette, known as weight windows in particle transport and
+// as the weighted ensemble in molecular dynamics. The queue follows the NameNode of package hdfs.
 package stripes

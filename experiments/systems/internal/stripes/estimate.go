@@ -42,7 +42,7 @@ const (
 
 // How much work an estimate gets. A step is one change of a block, and takes a few microseconds.
 const (
-	stepsPerHazard = 14_000 // of a batch, for up to hazardsCounted
+	stepsPerHazard = 10_000 // of a batch, for up to hazardsCounted
 	hazardsCounted = 2
 	pilotBatches   = 4  // they only teach the strata
 	usualBatches   = 20 // as many follow if an estimate is rough

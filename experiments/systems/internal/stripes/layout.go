@@ -114,7 +114,7 @@ func (l *layouts) fresh(m *mover) (b *block, weight float64) {
 		return b, 1
 	}
 	// Random placement is uniform, so it can be tilted by a known factor: k replicas are forced into
-	// one domain, with each k equally often. The weight is that of the mixture (Veach and Guibas, 1995).
+	// one domain, with each k equally often. The weight is that of the whole mixture.
 	l.force(m, b, int(m.draws.Below(uint64(len(l.subsets)))))
 	tilt := 1.0 // of k = 0
 	l.eachCount(b, func(count int) {

@@ -1,6 +1,8 @@
 package stripes
 
 import (
+	"math"
+
 	"nines/sim/dist"
 )
 
@@ -227,7 +229,7 @@ func (s *sampler) offerFaults(h history, exposure, length, total float64) {
 		widest = max(widest, s.hazards[o.hazard].reach)
 	}
 	for _, b := range s.faults {
-		key := stratumKey{widest: float32(widest), crowding: int16(h.crowding), hazard: int32(b.hazard), destroyed: int16(h.destroyed)}
+		key := stratumKey{widest: math.Float32bits(float32(widest)), crowding: int16(h.crowding), hazard: int32(b.hazard), destroyed: int16(h.destroyed)}
 		key.unavailable = int16(min(worst, h.unavailable+b.hits))
 		if s.hazards[b.hazard].Harm != Silences {
 			key.destroyed = int16(min(worst, h.destroyed+b.hits))

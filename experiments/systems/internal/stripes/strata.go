@@ -5,8 +5,8 @@ import "math"
 // stratumKey says which histories are about equally likely to end badly. The kinds of their faults are
 // part of it, because a rare large outage would otherwise vanish among frequent small ones.
 type stratumKey struct {
-	hazard                 int32   // or ageing
-	widest                 float32 // the largest reach of the earlier faults that are in force
+	hazard                 int32  // or ageing
+	widest                 uint32 // the bits of the largest reach among the earlier faults in force
 	crowding               int16
 	unavailable, destroyed int16
 	outages                int16 // if all DataNodes are watched

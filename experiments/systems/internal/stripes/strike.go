@@ -61,21 +61,30 @@ func (m *mover) blows(b *block, blows []blow) (_ []blow, total float64) {
 	for i := range m.hazards {
 		if m.hazards[i].Picks > 0 {
 			blows = m.burstBlows(b, i, blows)
-			continue
-		}
-		first := len(blows)
-		for _, t := range m.targets(b, i) {
-			at := slices.IndexFunc(blows[first:], func(known blow) bool { return known.hits == t.hits })
-			if at < 0 {
-				at, blows = len(blows)-first, append(blows, blow{hazard: i, hits: t.hits})
-			}
-			blows[first+at].rate += m.hazards[i].rate
+		} else {
+			blows = m.unitBlows(b, i, blows)
 		}
 	}
 	for _, one := range blows {
 		total += one.rate
 	}
 	return blows, total
+}
+
+// unitBlows has one blow for all units that hold equally many replicas.
+func (m *mover) unitBlows(b *block, hazard int, blows []blow) []blow {
+	first, rate := len(blows), m.hazards[hazard].rate
+	for _, t := range m.targets(b, hazard) {
+		at := first
+		for at < len(blows) && blows[at].hits != t.hits {
+			at++
+		}
+		if at == len(blows) {
+			blows = append(blows, blow{hazard: hazard, hits: t.hits})
+		}
+		blows[at].rate += rate
+	}
+	return blows
 }
 
 func (m *mover) burstBlows(b *block, hazard int, blows []blow) []blow {
