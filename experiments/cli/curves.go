@@ -42,8 +42,9 @@ func (r *running) prepareYears() error {
 	if err != nil {
 		return err
 	}
-	if err := needsMessages("sweep --year", file.Scenarios()...); err != nil {
-		return err
+	refusal := needsMessages("sweep --year", file.Scenarios()...)
+	if refusal != nil {
+		return refusal
 	}
 	if r.years.assumeRates {
 		if file, err = rates.AssumeInStudy(file, r.registry); err != nil {

@@ -135,8 +135,9 @@ func (f *searching) do(name string) error {
 		return err
 	}
 	if f.remark(file); f.most != "" {
-		if err := needsMessages("find --most", chosenVariants(file, f.options.Variant)...); err != nil {
-			return err
+		refusal := needsMessages("find --most", chosenVariants(file, f.options.Variant)...)
+		if refusal != nil {
+			return refusal
 		}
 		if file, err = f.withRates(file, f.options.AssumeRates); err != nil {
 			return err

@@ -63,8 +63,9 @@ func (r *reviewing) do(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := needsMessages("review", chosenVariants(file, r.variant)...); err != nil {
-		return err
+	refusal := needsMessages("review", chosenVariants(file, r.variant)...)
+	if refusal != nil {
+		return refusal
 	}
 	lacksRisk := func(s *experiments.Scenario) bool {
 		return (r.variant == "" || r.variant == s.Name) && !rates.HasRisk(s)

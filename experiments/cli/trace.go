@@ -106,8 +106,9 @@ func (t *tracing) do(dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := needsMessages("trace", stored.Plan.Points[stored.Runs[chosen[0]].Point].Scenario); err != nil {
-		return err
+	refusal := needsMessages("trace", stored.Plan.Points[stored.Runs[chosen[0]].Point].Scenario)
+	if refusal != nil {
+		return refusal
 	}
 	if t.format == formatOTLP {
 		return t.export(stored, chosen[0])

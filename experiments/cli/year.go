@@ -137,8 +137,9 @@ func (y *yearly) do(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := needsMessages("year", chosenVariants(file, y.variant)...); err != nil {
-		return err
+	refusal := needsMessages("year", chosenVariants(file, y.variant)...)
+	if refusal != nil {
+		return refusal
 	}
 	if file, err = y.withRates(file, y.assumeRates); err != nil {
 		return err

@@ -126,7 +126,8 @@ func (s *Search) addTrials(c *Candidate, written []*document.Node) {
 		if yearly != nil && hasQuota(c.File.Variants[0]) {
 			yearly.quota = s.steadyLoad(c.File, s.goals[i], written[i])
 		}
-		if g := s.goals[i]; simulated.Variants[0].Computed() { // there is no long run to check
+		g := s.goals[i]
+		if simulated.Variants[0].Computed() { // there is no long run to check
 			t = runs
 		} else if g.Yearly {
 			t = yearly

@@ -202,7 +202,8 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	}
 	plan.Confidence = confidence
 	m := r.Variants[0].Metrics[i]
-	if reason := m.Withheld(); reason != "" { // the candidate may be the best, so it stays undecided
+	reason := m.Withheld()
+	if reason != "" { // the candidate may be the best, so it stays undecided
 		t.metric = m
 		e = Estimate{Interval: stats.Interval{High: g.highest(), Method: judge.NoValue}, Computed: true, final: true, work: runWork}
 		e.bounds, e.Why = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}, caveat.About(caveat.NoEstimate, g.Expression.Text, reason, "").String()

@@ -85,7 +85,8 @@ func (a *answer) pointsTable(primary experiments.Expression, narrow bool) string
 	}
 	texts := len(head)
 	beside := a.besidePrimary()
-	switch head = append(head, primary.Text); {
+	head = append(head, primary.Text)
+	switch {
 	case narrow:
 	case a.result.Computed():
 		head = append(head, "95% CI")
@@ -198,8 +199,9 @@ func (a *answer) pointsNote(doubtful, narrow bool) {
 		}
 		notes = append(notes, words.Count(left, "more configuration")+": see -v or "+file)
 	}
-	if left := len(a.columns()) - 1 - len(a.besidePrimary()); left > 0 && a.result.Computed() {
-		notes = append(notes, "-v shows "+words.Count(left, "more measure"))
+	hidden := len(a.columns()) - 1 - len(a.besidePrimary())
+	if hidden > 0 && a.result.Computed() {
+		notes = append(notes, "-v shows "+words.Count(hidden, "more measure"))
 	}
 	a.wrapped(strings.Join(notes, "; "))
 }

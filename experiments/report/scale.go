@@ -66,10 +66,13 @@ func ScaleFor(metrics ...run.Metric) Scale {
 	return c
 }
 
+// Below these, a computed chance and any other computed value are written with an exponent.
+const leastChance, leastShare = 0.01, 1e-4
+
 // needsPowers tells whether a computed chance or share is too small for per cent.
 func needsPowers(m run.Metric) bool {
-	const leastChance, leastShare = 0.01, 1e-4
-	switch unit := m.Expression.Unit(); {
+	unit := m.Expression.Unit()
+	switch {
 	case !m.Computed:
 		return false
 	case unit == experiments.Chance:
@@ -156,7 +159,7 @@ func (c Scale) beside(value, half, x float64) string {
 // far smaller than half, or than any chance, is a rounding error.
 func (c Scale) extreme(value, half float64) bool {
 	size := math.Abs(value)
-	if c.computed && size > 0 && size < 1e-4 {
+	if c.computed && size > 0 && size < leastShare {
 		return true
 	}
 	if c.powers {

@@ -2,11 +2,12 @@ package report
 
 import (
 	"cmp"
+	"slices"
+
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/run"
 	"nines/sim/words"
-	"slices"
 )
 
 // withheld gives each reason for which a computation has no estimate once, with the measures and the

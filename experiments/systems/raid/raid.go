@@ -206,10 +206,11 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 	}
 	ungrouped := l
 	ungrouped.LocalGroups = 0
-	if err := ungrouped.Validate(); err != nil {
+	err := ungrouped.Validate()
+	if err != nil {
 		return "disks", err
 	}
-	err := l.Validate()
+	err = l.Validate()
 	if err != nil {
 		return "groups", err
 	}

@@ -46,7 +46,8 @@ func (s *scheme) tolerance() int { return s.width() - s.data - max(0, s.groups-1
 // lost. Counting decides for copies and Reed–Solomon. For a local code it matters which pieces
 // are left, so the decoder is asked. Beyond lookAheadMax the answer errs on the side of no.
 func (s *scheme) survives(t tally, losses int) bool {
-	switch left := t.count - losses; {
+	left := t.count - losses
+	switch {
 	case left < s.data:
 		return false
 	case s.width()-left <= s.tolerance():

@@ -13,7 +13,8 @@ func newRing(racks []span, nodes int) ring {
 	r := ring{place: make([]int, nodes)}
 	for turn := 0; len(r.nodes) < nodes; turn++ {
 		for _, rack := range racks {
-			if node := rack.first + turn; node < rack.end {
+			node := rack.first + turn
+			if node < rack.end {
 				r.place[node], r.nodes = len(r.nodes), append(r.nodes, node)
 			}
 		}

@@ -157,7 +157,8 @@ func (t *term) targets(b block, c replicaStates, source int, pieces []uint8, dra
 // holdersAndTargets lists the DataNodes that have a replica or will get one, the source first.
 func holdersAndTargets(live []holding, source int, pending []pendingReplica) []int {
 	chosen := nodesOf(live)
-	if i := slices.Index(chosen, source); i > 0 {
+	i := slices.Index(chosen, source)
+	if i > 0 {
 		chosen[0], chosen[i] = chosen[i], chosen[0]
 	}
 	for _, p := range pending {
