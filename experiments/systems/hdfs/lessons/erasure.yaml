@@ -43,7 +43,7 @@ faults:
   power: {crash: each-site(fs.datanode), life: exponential(2y), repair: exponential(2h)}
 measure:
   to: 1y
-  report: [unreadable(fs), capacity(fs), repair-traffic(fs), loss-rate(fs)]
+  report: [unreadable(fs), repair-traffic(fs), capacity(fs), loss-rate(fs)]
 study:
   variants:
     copies: {}
