@@ -22,10 +22,11 @@ type queue struct {
 	busy     float64   // the share of the time in which the fleet repairs
 	jobs     []float64 // for how long faults keep it busy: a sample of each hazard
 	upTo     []float64 // the part of busy that is due to the jobs up to each one
+	breaking float64   // the rate of the faults that end an order
 	stalling float64   // see model.stalling
 }
 
-// busyMax is where the model ends: faults then break so many orders that queues grow faster.
+// busyMax is where the model ends, because it has not been compared with messages beyond.
 const busyMax = 0.5
 
 func (m *model) newQueue() queue {
@@ -37,9 +38,14 @@ func (m *model) newQueue() queue {
 	rackSize := float64(m.machines) / float64(len(m.Racks))
 	q.fleet, q.confined = m.newCrew(float64(m.machines), reads), confined
 	q.rack, q.rackMates = m.newCrew(rackSize, reads), m.newCrew(max(1, rackSize-1), reads)
+	parties := 2.0 // a copy needs its source and its target, but a rebuild finds other sources
+	if m.planner.Coded {
+		parties = 1
+	}
 	const jobsPerHazard = 1024
 	for i := range m.hazards {
 		z := &m.hazards[i]
+		q.breaking += float64(z.strikes * z.reach * parties)
 		for range jobsPerHazard {
 			job := q.batch(z.reach) / q.fleet.drain
 			if z.Harm == Silences { // what is left when the DataNodes return is dropped
@@ -84,6 +90,9 @@ func (m *model) rackOf(dataNode int) (rack int) {
 	}
 	return rack
 }
+
+// breaks returns the chance that a fault ends an order within some time.
+func (q *queue) breaks(within float64) float64 { return dist.ChanceOf(float64(q.breaking * within)) }
 
 // background draws how long a block waits for what other faults have left. As in an M/G/1 queue,
 // that is the rests of a geometric number of jobs.

@@ -126,6 +126,9 @@ func (m *mover) order(b *block, live []hdfs.Replica) {
 	}
 	targets, reads := m.planner.Order(live, pending, &m.draws)
 	done := b.now + m.beatPart() + r.working
+	if m.draws.Float64() < m.queue.breaks(done-b.now+m.Heartbeat.Seconds()) { // the NameNode's view is a heartbeat old
+		done = never
+	}
 	timeout := m.CopyTimeout.Seconds()
 	expires := firstTick(float64(m.draws.Float64()*timeout), timeout, b.now+timeout)
 	for _, target := range targets {
