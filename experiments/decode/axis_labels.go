@@ -52,12 +52,17 @@ func (g *grid) leaderOf(path string) string {
 // keysKey has distributions of the numbers of keys, whose mean says nothing.
 const keysKey = "keys"
 
-// hasPeers tells whether a path leads into one of several workloads, or of several systems of a kind.
+// hasPeers tells whether a path leads into one of several workloads, of several systems of a kind, or
+// to the life or the repair of one of several faults that have an MTTF.
 func hasPeers(steps []string, in []*experiments.Scenario) bool {
 	return len(steps) > 2 && slices.ContainsFunc(in, func(s *experiments.Scenario) bool {
 		switch system := s.System(steps[1]); {
 		case steps[0] == "load":
 			return len(s.Loads) > 1
+		case steps[0] == "faults" && (steps[2] == "life" || steps[2] == "repair"):
+			hasMTTF := func(f *experiments.Fault) bool { return f != nil && f.Kind.Labels.Failure && f.Life != nil }
+			isOther := func(f experiments.Fault) bool { return f.Name != steps[1] && hasMTTF(&f) }
+			return hasMTTF(s.Fault(steps[1])) && slices.ContainsFunc(s.Faults, isOther)
 		case steps[0] == "systems" && system != nil && len(steps) == 3: // deeper keys are seldom in two systems
 			return slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return p.Name != system.Name && p.Kind == system.Kind })
 		}

@@ -40,8 +40,8 @@ func TestAxesAreLabelledInWords(t *testing.T) {
 	for study, want := range map[string]string{
 		"axes: {faults.cut.for: [1s, 2s], faults.rust.for: [1s, 2s]}":                     "partition length; outage length",
 		"axes: {faults.cut.life: [exponential(1d), exponential(2d)]}":                     "mean time between partitions",
-		"axes: {faults.wear.mtbf: [1d, 2d], faults.wear.mttr: [1h, 2h]}":                  "MTTF; mean repair time",
-		`axes: {faults.wear.life: [exponential(1d), "uniform(0d, 2d)"]}`:                  "time to failure",
+		"axes: {faults.wear.mtbf: [1d, 2d], faults.wear.mttr: [1h, 2h]}":                  "MTTF of wear; mean repair time of wear",
+		`axes: {faults.wear.life: [exponential(1d), "uniform(0d, 2d)"]}`:                  "time to failure of wear",
 		`axes: {faults.wear.crash: ["random(1, api)", "random(2, api)"]}`:                 "crashed machines",
 		"axes: {faults.wear.life: [1d, 2d], faults.rust.life: [1d, 2d]}":                  "MTTF of wear; MTTF of rust",
 		"axes: {links.default: [1ms, 2ms], links.local: [{loss: 1%}, {loss: 2%}]}":        "link latency; local link",
