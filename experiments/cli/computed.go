@@ -97,4 +97,4 @@ func (c alternative) after(err error) error {
 	return fmt.Errorf("%w\n%s:  %s", err, otherMethod, c)
 }
 
-const otherMethod = "this command computes the scenario by another method, without requests"
+const otherMethod = "this command leaves out the requests, and computes how often the data is unavailable"

@@ -139,6 +139,8 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 		value, interval = sign+bound+c.Unit, ""
 	case decided(m) == 0:
 		value, a.glossary.hasEmptyCell = a.style.glyphs().none, true
+	case narrow && m.Computed && m.Expression.Unit() == experiments.PerOperation: // the glossary has its long unit
+		value = a.style.cell(c, m)
 	case narrow:
 		value = a.style.cell(c, m) + c.Unit
 	}

@@ -57,7 +57,7 @@ func strikesNobody(t experiments.Target) bool { return len(t.Groups) == 1 && t.G
 // checkFleet refuses the keys that would change the result, and that one block cannot honour.
 func (o *options) checkFleet(s *experiments.Scenario, p *experiments.Placed) (string, error) {
 	refuse := func(key, reason string) (string, error) {
-		return key, errors.New("fidelity: stripes " + reason + "; remove that, or set fidelity: counters")
+		return key, errors.New("fidelity: stripes " + reason + "; remove that setting")
 	}
 	c := s.Topology.Capacity
 	switch {

@@ -62,7 +62,7 @@ func scaled(e stripes.Estimate, factor float64) computed.Value {
 	if e.Withheld != "" {
 		v.Withheld = words.Capital(strings.TrimSuffix(e.Withheld, ".")) + "."
 	}
-	v.Method = "splitting with model error"
+	v.Method = "rare-event sampling and a model margin"
 	if e.Exact {
 		v.Method = "exact"
 	}

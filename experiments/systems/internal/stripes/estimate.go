@@ -29,10 +29,10 @@ type Estimate struct {
 
 // Why there is no estimate.
 const (
-	tooBusy       = "repair is busy more than half of the time, which stripes do not model; set fidelity: counters"
+	tooBusy       = "repair is busy more than half of the time, which stripes do not model; speed it up with streams and work, or simulate a few days with fidelity: counters"
 	ordersExpire  = "repairs take longer than copy-timeout, so the NameNode orders them again, which stripes do not model; raise copy-timeout"
 	rareLayouts   = "a fault strikes several racks at once, and layouts that are crowded there are too rare to be sampled"
-	tooMany       = "a block meets too many faults to follow; shorten measure.to, or set fidelity: counters"
+	tooMany       = "a block meets too many faults to follow; shorten measure.to"
 	unseen        = "none of the sampled combinations of faults leads to it"
 	doubtful      = "it depends too much on how long repairs wait, which stripes only approximate"
 	noisy         = "it rests on too few of the sampled histories"
