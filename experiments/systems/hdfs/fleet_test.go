@@ -169,6 +169,16 @@ measure: {to: 1y}
 	}
 }
 
+// Only the machines of one rack in a hundred fail, so one block in a million is at risk.
+func TestStripesFindTheFewBlocksAtRisk(t *testing.T) {
+	const down, atRisk, errorMax = 1.0 / 25, 10.0 * 9 * 8 / (1000 * 999 * 998), 0.15
+	got := follow(t, fleetOf(t, fleet, "sites={rack: {racks: 100, machines: 10}}", "systems.fs={placement: random, recheck: 1d}",
+		"faults.a={crash: each(fs.datanode.rack7), mtbf: 1d, repair: 1h}", "measure.to=1d"), 1).Unreadable
+	if math.Abs(got.Value/(atRisk*down*down*down)-1) > errorMax {
+		t.Errorf("got %+v, want %v", got, atRisk*down*down*down)
+	}
+}
+
 // RS(6,3) on three racks survives any rack while it is new, but not after repairs have moved fragments.
 func TestStripesSeeLayoutsDrift(t *testing.T) {
 	settings := []string{"sites={rack: {racks: 3, machines: 10}}", "systems.fs={files: 30, erasure: {data: 6, parity: 3}}",
@@ -189,6 +199,7 @@ func TestStripesWithholdWhatTheyCannotEstimate(t *testing.T) {
 		"repair is busy":         {"systems.fs.files=100000", "measure.to=1d", "faults.a={fail: each(disk), mtbf: 1h, repair: 1m}"},
 		"too rare to be sampled": {"sites={" + strings.Join(zones, ", ") + "}", "systems.fs.erasure={data: 6, parity: 3}", "faults.a={crash: z1x, mtbf: 1y, mttr: 1h}"},
 		"raise copy-timeout":     {"systems.fs={files: 1000, copy-speed: 10kB/s}", "faults.a={fail: each(disk), mtbf: 50y, repair: 1d}"},
+		"a fault of their own":   {`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "mixture(0.99997: 1s, 0.00003: 2000m)"}`},
 		"none of the sampled":    {"faults.a={crash: rack1, mtbf: 1y, mttr: 1h}"},
 	} {
 		got := follow(t, fleetOf(t, fleet, settings...), 1).Unreadable

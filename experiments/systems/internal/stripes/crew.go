@@ -33,8 +33,9 @@ func (m *model) newCrew(machines float64, reads int) crew {
 	size, disk, card := float64(m.planner.ReplicaBytes), float64(m.DiskSpeed), float64(m.CardSpeed)
 	// For each repair of its own, a member of the crew writes one replica and serves some reads.
 	served := float64(reads) * machines / fleet
-	elsewhere := (served + machines/fleet) / (served + 1)                          // the utilisation of a source, over that of a member
-	saturated := min(float64(m.Disks)*disk/(1+served), card/float64(reads)) / size // repairs a second, of one DataNode
+	// This is the utilisation of a source over that of a member, and the most repairs a second of a member.
+	elsewhere := (served + machines/fleet) / (served + 1)
+	saturated := min(float64(m.Disks)*disk/(1+served), card/float64(reads)) / size
 	var utilisation float64
 	for step := range c.copying {
 		streams := float64(m.Streams) * float64(step) / loadSteps

@@ -24,7 +24,7 @@
 //   - hazard: a fault that arrives at a constant rate
 //   - blow: one way in which a hazard can strike the block, by how many replicas it hits
 //   - whole: nothing happens to the block without a further fault
-//   - crowding: the most replicas that one fault can hit
+//   - crowding: the most replicas in one failure domain, such as a rack
 //   - fill: the bytes of a DataNode, over their mean
 //   - doubt: the factor by which a history's weight may be wrong, because it rests on a model
 //   - batch: an independent estimate; the spread of batches gives the sampling error

@@ -62,7 +62,7 @@ func (m *model) stalling(q *queue) float64 {
 	stall := m.Timeout.Seconds()
 	if !m.planner.Coded {
 		perDataNode := q.batch(1/q.fleet.machines) / q.fleet.machines
-		stall = min(1.5*m.CopyTimeout.Seconds(), m.detection()/2) * min(1, float64(m.Streams)/perDataNode)
+		stall = min(m.expiry(), m.detection()/2) * min(1, float64(m.Streams)/perDataNode)
 	}
 	return lateness * chosen * min(stall, m.detection()) / m.detection()
 }

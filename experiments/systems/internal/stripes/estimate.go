@@ -32,6 +32,7 @@ const (
 	tooBusy       = "repair is busy more than half of the time, which stripes do not model; speed it up with streams and work, or simulate a few days with fidelity: counters"
 	ordersExpire  = "repairs take longer than copy-timeout, so the NameNode orders them again, which stripes do not model; raise copy-timeout"
 	rareLayouts   = "a fault strikes several racks at once, and layouts that are crowded there are too rare to be sampled"
+	rareLengths   = "much of a fault's downtime comes from its longest occurrences, which are too rare to be sampled; make them a fault of their own"
 	tooMany       = "a block meets too many faults to follow; shorten measure.to"
 	unseen        = "none of the sampled combinations of faults leads to it"
 	doubtful      = "it depends too much on how long repairs wait, which stripes only approximate"
@@ -65,6 +66,8 @@ func (f *Fleet) Estimate(seed uint64, confidence float64, interrupted func() boo
 		return r.withholding(tooBusy), nil
 	case crowding:
 		return r.withholding(ordersExpire), nil
+	case slices.ContainsFunc(m.hazards, m.hasRareLengths):
+		return r.withholding(rareLengths), nil
 	case !s.layouts.survey(m):
 		return r.withholding(rareLayouts), nil
 	}

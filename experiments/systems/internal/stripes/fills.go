@@ -114,10 +114,10 @@ func (f *fills) ofHolder(age float64, draws *sim.Stream) float64 {
 
 // used draws how full the NameNode finds the DataNode of a replica, in an arbitrary unit.
 func (f *fills) used(r *replica, age float64, draws *sim.Stream) int64 {
-	const unit = 1 << 30
+	const unit, tieBreak = 1 << 30, 1 << 10 // equal draws must not favour either DataNode
 	fill := f.at(age).all[draws.Below(fillSample)]
 	if !r.rebuilt {
 		fill = f.ofHolder(age, draws)
 	}
-	return dist.Saturate((fill-r.missed)*unit) + int64(draws.Below(1<<10)) // equal draws must not tie
+	return dist.Saturate((fill-r.missed)*unit) + int64(draws.Below(tieBreak))
 }

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/stats"
 	"nines/nodes/storage/hdfs"
+	"nines/sim"
 	"nines/sim/dist"
 )
 
@@ -132,3 +134,18 @@ func (m *model) closes(h Harm) bool { return h != FailsDisk || m.Disks == 1 }
 
 // followsAll tells whether a hazard is followed also where it misses the block.
 func (m *model) followsAll(z *hazard) bool { return m.watchesAll && m.closes(z.Harm) }
+
+// hasRareLengths tells whether much of a hazard's downtime comes from strikes that are too rare to be
+// drawn. Histories take lengths as they come, so they would miss it without any sign.
+func (m *model) hasRareLengths(z hazard) bool {
+	const count, rare, commonShareMin = 8192, 8, 0.75
+	if z.Harm == FailsDisk && !m.followsAll(&z) { // its length plays no part
+		return false
+	}
+	draws, lengths := sim.NewKey(0, 0, "stripes.lengths", sim.NoEntity).At(0, 0), make([]float64, count)
+	for i := range lengths {
+		lengths[i] = dist.Draw(z.Length, &draws)
+	}
+	slices.Sort(lengths)
+	return stats.Sum(lengths[:count-rare]) < commonShareMin*count*z.Length.Mean()
+}

@@ -10,7 +10,7 @@ import (
 // layouts draws fresh layouts, and ranks them by their crowding: the most replicas in one failure
 // domain. Crowded layouts are rare and can cause most outages, so each crowding is sampled by itself.
 type layouts struct {
-	domains [][]int // the sets of several DataNodes that one fault strikes
+	domains [][]int // the parts of the fleet that a fault strikes at once, or to which it is limited
 	of      [][]int // by DataNode: its domains
 	counts  []int   // by domain; all 0 between calls
 
@@ -30,6 +30,7 @@ func (m *model) newLayouts() layouts {
 		for _, unit := range z.Units {
 			l.add(unit)
 		}
+		l.add(slices.Sorted(slices.Values(slices.Concat(z.Units...))))
 	}
 	l.counts = make([]int, len(l.domains))
 	l.ages = l.ages || len(l.domains) > 0

@@ -108,13 +108,12 @@ func (q *queue) background(draws *sim.Stream) (wait float64) {
 // again, and whether the repetitions then take streams that other blocks need.
 func (m *model) repeatedOrders() (repeated, crowding bool) {
 	c := &m.queue.fleet
-	expiry := 1.5 * m.CopyTimeout.Seconds() // on average, because it is checked once in each time-out
 	for i := range m.hazards {
 		if !m.startsRepairs(&m.hazards[i]) {
 			continue
 		}
 		batch := m.queue.batch(m.hazards[i].reach)
-		orders := (c.held(batch) + c.copyingAmong(batch)) / expiry
+		orders := (c.held(batch) + c.copyingAmong(batch)) / m.expiry()
 		repeated, crowding = repeated || orders > 1, crowding || orders > 1 && batch*orders > c.streams
 	}
 	return repeated, crowding
@@ -126,6 +125,9 @@ func (m *model) startsRepairs(z *hazard) bool {
 	hasRedundancy, hasSpare := m.width > m.data, m.machines > m.width
 	return hasRedundancy && (z.Harm != Silences || outlasts && hasSpare)
 }
+
+// expiry returns the mean time until the NameNode gives up an order. It checks once in each time-out.
+func (m *model) expiry() float64 { return m.CopyTimeout.Seconds() * 3 / 2 }
 
 // detection returns the mean time until the NameNode gives up a silent DataNode.
 func (m *model) detection() float64 {

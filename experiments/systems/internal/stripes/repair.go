@@ -45,20 +45,21 @@ func (m *mover) attend(b *block) (moved int) {
 	m.showOutages(b)
 	r, live := &b.repair, m.those(b, isCounted)
 	lacks := m.planner.Lacks(live)
-	for range len(live) + lacks - m.width {
+	surplus := len(live) + lacks - m.width
+	for range surplus {
 		m.prune(b, live)
 		live = m.those(b, isCounted)
 	}
 	queue, waits := m.planner.Queue(live)
 	switch {
-	case !waits && lacks == 0:
+	case !waits && lacks == 0: // it is healthy
 		r.due, r.pending = never, r.pending[:0]
 		b.replicas = slices.DeleteFunc(b.replicas, func(r replica) bool { return r.wiped && !r.counted })
 	case !waits: // nothing can be done until a DataNode returns
 		r.due = never
 	case r.due <= b.now:
 		m.order(b, live)
-	case len(r.pending) >= max(1, lacks):
+	case len(r.pending) >= max(1, lacks): // all is ordered; a misplaced block lacks none, and gets one
 		r.due = never
 	case r.due == never || queue != r.queue:
 		m.enqueue(b, queue)
@@ -71,16 +72,16 @@ func (m *mover) enqueue(b *block, queue int) {
 	r, q := &b.repair, &m.queue
 	c, work := m.bottleneck(b)
 	var w wait
-	doubt := usualDoubt
+	factor := usualDoubt
 	if queue < q.usual {
-		w, doubt = c.urgentWait(work, &m.draws), urgentDoubt
+		w, factor = c.urgentWait(work, &m.draws), urgentDoubt
 	} else {
 		w = c.usualWait(work.all, q.background(&m.draws), &m.draws)
 	}
 	r.due, r.queue, r.working = b.now+m.beatPart()+w.turn, queue, w.working
 	// Only the time that is due to other blocks is modelled. The rest is timers and the block's own bytes.
 	modelled := (w.turn + w.working - c.copying[0]) / (w.turn + w.working + m.Heartbeat.Seconds())
-	r.doubt = 1 + float64(modelled*(doubt+float64(q.busy/2)-1))
+	r.doubt = 1 + float64(modelled*(factor+float64(q.busy/2)-1))
 }
 
 // bottleneck returns the crew for which a block waits, and its backlog. The blocks of an earlier fault
@@ -126,7 +127,8 @@ func (m *mover) order(b *block, live []hdfs.Replica) {
 	}
 	targets, reads := m.planner.Order(live, pending, &m.draws)
 	done := b.now + m.beatPart() + r.working
-	if m.draws.Float64() < m.queue.breaks(done-b.now+m.Heartbeat.Seconds()) { // the NameNode's view is a heartbeat old
+	atRisk := done - b.now + m.Heartbeat.Seconds() // the NameNode's view is a heartbeat old
+	if m.draws.Float64() < m.queue.breaks(atRisk) {
 		done = never
 	}
 	timeout := m.CopyTimeout.Seconds()
@@ -154,7 +156,8 @@ func (m *mover) complete(b *block) (moved int) {
 		m.store(b, o.Replica)
 	}
 	r.pending = slices.DeleteFunc(r.pending, func(o ordered) bool {
-		return o.done <= b.now || o.done == never && o.expires <= b.now
+		hasExpired := o.done == never && o.expires <= b.now
+		return o.done <= b.now || hasExpired
 	})
 	return moved
 }

@@ -27,6 +27,9 @@ type branch struct {
 	length, total float64
 }
 
+// isCalm tells whether a fault strikes a whole block. Its time is then uniform, and has no total rate.
+func (b *branch) isCalm() bool { return b.total == 0 }
+
 // sampler estimates by splitting. A history follows the block without any further fault, and offers
 // each fault that might have come as a branch with its exact weight. Strata decide how many
 // histories a branch gets, so that five faults at once are seen as often as one.
@@ -101,8 +104,10 @@ func (s *sampler) follow(from *branch) (t tally) {
 	if from.ages {
 		s.age(h, &t)
 	} else {
-		h.now += s.arrival(from.length, from.total)
-		h.measured = h.measured || from.total == 0 && h.now >= s.from
+		h.now += s.arrival(from)
+		if from.isCalm() {
+			h.measured = h.now >= s.from
+		}
 		s.strike(h.block, from.blow)
 		s.recover(h, &t)
 		s.splitSteps += s.steps - steps
@@ -113,9 +118,10 @@ func (s *sampler) follow(from *branch) (t tally) {
 	return t
 }
 
-// arrival draws when a fault comes, given that one does within some time.
-func (s *sampler) arrival(length, total float64) float64 {
-	if total == 0 {
+// arrival draws when a fault comes, given that one does while the state of a branch lasts.
+func (s *sampler) arrival(from *branch) float64 {
+	length, total := from.length, from.total
+	if from.isCalm() {
 		return float64(s.draws.Float64() * length)
 	}
 	return min(length, dist.HazardOf(float64(s.draws.Float64()*dist.ChanceOf(float64(total*length))))/total)
@@ -204,7 +210,6 @@ func (s *sampler) crowding(b *block) int { return max(s.layouts.least, s.layouts
 // offerCalm offers the faults of a whole block up to some time.
 func (s *sampler) offerCalm(h history, until float64, t *tally) {
 	t.time += float64(h.weight * max(0, until-max(h.now, s.from)))
-	h.measured = false
 	s.offerFaults(h, h.weight*(until-h.now), until-h.now, 0)
 }
 
