@@ -163,7 +163,8 @@ func (m *model) estimate(batches []tally, quantity int, confidence float64) Esti
 	case all.value == 0:
 		return Estimate{Withheld: unseen}
 	}
-	i, down, up := sampled(batches, quantity, confidence), all.value/all.low, all.high/all.value
+	const looks = 2 // areEnough stops at the first if the interval looks narrow, so they share the risk
+	i, down, up := sampled(batches, quantity, 1-float64((1-confidence)/looks)), all.value/all.low, all.high/all.value
 	e := Estimate{Value: i.Value, Low: i.Low / down, High: i.High * up, Samples: int64(len(batches))}
 	if quantity == unreadable || quantity == degraded {
 		e.High = min(e.High, 1)
