@@ -11,8 +11,9 @@ type history struct {
 	*block
 	weight   float64
 	doubt    doubt
-	crowding int  // of the layout that it began with
-	measured bool // it began in the measured window
+	lasting  doubt // the part of that which belongs to its layout
+	crowding int   // of the layout that it began with
+	measured bool  // it began in the measured window
 }
 
 // branch is a number of histories that go on from one state: with a fault, or by ageing.
@@ -71,7 +72,7 @@ func (s *sampler) batch() (t tally) {
 	for range freshLayouts {
 		b, weight := s.layouts.fresh(&s.mover)
 		s.steps++
-		s.offerLayout(history{block: b, weight: weight / freshLayouts, doubt: certain, crowding: s.layouts.least - 1})
+		s.offerLayout(history{block: b, weight: weight / freshLayouts, doubt: certain, lasting: certain, crowding: s.layouts.least - 1})
 	}
 	s.descend(0, &t)
 	return t
@@ -138,6 +139,9 @@ func (s *sampler) recover(h history, t *tally) {
 		struck := dist.ChanceOf(float64(total * length))
 		exposure := h.weight * struck / total
 
+		if h.unavailable == 0 { // how long it has waited before no longer matters
+			h.doubt = h.lasting
+		}
 		exposed := h
 		exposed.doubt = h.doubt.and(s.doubtOf(h.block))
 		seen.spend(exposed, exposure)
@@ -151,6 +155,7 @@ func (s *sampler) recover(h history, t *tally) {
 	} else {
 		s.rest(h.block)
 		h.doubt = h.doubt.and(driftDoubt)
+		h.lasting = h.doubt
 		s.drifts = s.offerLayout(h) || s.drifts
 	}
 	if h.measured {
