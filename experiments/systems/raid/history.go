@@ -84,6 +84,9 @@ func (o *options) mission(s *experiments.Scenario) durability.Options {
 		Shape: durability.Of(o.layout()), Arrays: o.arrays, Spares: o.spares, Latent: o.latent, Renew: o.renew,
 		Length: s.Window.End().Sub(sim.Start),
 	}
+	if o.LocalGroups > 0 {
+		m.Code = o.layout().Code()
+	}
 	if o.latent != nil {
 		m.Scrub = o.scrub
 	}

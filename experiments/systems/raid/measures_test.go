@@ -44,7 +44,7 @@ func TestMeasuresOfArrays(t *testing.T) {
 // Measures of an array are refused where there is none, or nothing to see.
 func TestMeasuresOfArraysAreRefused(t *testing.T) {
 	for measure, want := range map[string]string{
-		"capacity(store)":      "only a raid has this measure",
+		"capacity(store)":      "only a raid or a hdfs has this measure",
 		"ios(years, writes)":   "stores no data",
 		"iops(idle)":           `no workload calls "idle"`,
 		"intact(years)":        "stores no data",

@@ -9,7 +9,7 @@ func Group(disks, tolerates int64) Shape {
 	for i := range group {
 		group[i] = int64(i)
 	}
-	return Shape{Disks: disks, Groups: [][]int64{group}, Tolerates: tolerates}
+	return Shape{disks, [][]int64{group}, tolerates}
 }
 
 // LeadingMTTDL returns the formula of the textbooks: what MTTDL tends to as

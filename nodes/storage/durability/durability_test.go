@@ -291,7 +291,7 @@ func TestMisusePanics(t *testing.T) {
 		"negative spares":   {Shape: group(2, 1), Life: life, Repair: life, Length: hour, Spares: -1},
 		"no length":         {Shape: group(2, 1), Life: life, Repair: life},
 		"a chance above 1":  {Shape: group(2, 1), Life: life, Repair: life, Length: hour, Unreadable: 1.1},
-		"a disk too far":    {Shape: Shape{Disks: 2, Groups: [][]int64{{0, 2}}, Tolerates: 1}, Life: life, Repair: life, Length: hour},
+		"a disk too far":    {Shape: Shape{2, [][]int64{{0, 2}}, 1}, Life: life, Repair: life, Length: hour},
 		"a negative number": {Shape: group(2, 1), Arrays: -1, Life: life, Repair: life, Length: hour},
 	} {
 		func() {

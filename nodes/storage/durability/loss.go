@@ -62,7 +62,7 @@ func (m *Mission) loses(array, g int64, flipped ...int64) bool {
 			missing++
 		}
 	}
-	if missing <= shape.Tolerates || shape.Code == nil {
+	if missing <= shape.Tolerates || m.options.Code == nil {
 		return missing > shape.Tolerates
 	}
 	var present erasure.Set
@@ -71,7 +71,7 @@ func (m *Mission) loses(array, g int64, flipped ...int64) bool {
 			present.Add(piece)
 		}
 	}
-	return !shape.Code.Decodable(present)
+	return !m.options.Code.Decodable(present)
 }
 
 // lose notes a loss.

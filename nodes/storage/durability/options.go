@@ -14,20 +14,10 @@ type Shape struct {
 	Disks     int64
 	Groups    [][]int64 // sets of disks, by number, on which stripes are laid
 	Tolerates int64     // losses that each of them survives
-
-	// Code tells which sets of more losses a group survives too; nil is none. Piece i lies
-	// on the i-th disk of a group.
-	Code *erasure.Code
 }
 
-// Of returns the shape of a RAID layout.
-func Of(l raid.Layout) Shape {
-	s := Shape{Disks: l.Disks, Groups: l.Groups(), Tolerates: l.Tolerates()}
-	if l.LocalGroups > 0 {
-		s.Code = l.Code()
-	}
-	return s
-}
+// Of returns the shape of a RAID layout. One with local groups also needs Optiono.Code.
+func Of(l raid.Layout) Shape { return Shape{l.Disks, l.Groups(), l.Tolerates()} }
 
 // Discipline says how the disks of one array are repaired. Arrays do not wait
 // for each other.
@@ -82,6 +72,10 @@ type Options struct {
 
 	// Observe is told of every event, in order; nil costs nothing.
 	Observe func(Event)
+
+	// Code tells which sets of more losses than Shape.Tolerates a group survives too; nil
+	// is none. Piece i lies on the i-th disk of a group.
+	Code *erasure.Code
 }
 
 // Event is something that happened to an array.
@@ -124,8 +118,8 @@ func (o Options) check() {
 		panic(fmt.Sprintf("durability: a chance of %v", o.Unreadable))
 	}
 	for _, group := range s.Groups {
-		if s.Code != nil && s.Code.Pieces() != len(group) {
-			panic(fmt.Sprintf("durability: a code of %d pieces for a group of %d disks", s.Code.Pieces(), len(group)))
+		if o.Code != nil && o.Code.Pieces() != len(group) {
+			panic(fmt.Sprintf("durability: a code of %d pieces for a group of %d disks", o.Code.Pieces(), len(group)))
 		}
 		for _, d := range group {
 			if d < 0 || d >= s.Disks {

@@ -38,7 +38,8 @@ func TestSamplerAgreesWithCounting(t *testing.T) {
 		return durability.Of(raid.Layout{Level: level, Disks: disks})
 	}
 	five, six, life, day := shape(raid.Level5, 5), shape(raid.Level6, 8), d("exponential(3y)"), d("24h")
-	local := durability.Of(raid.Layout{Level: raid.ReedSolomon, Disks: 9, Checks: 3, LocalGroups: 2})
+	grouped := raid.Layout{Level: raid.ReedSolomon, Disks: 9, Checks: 3, LocalGroups: 2}
+	local := durability.Of(grouped)
 	samples := uint64(1500)
 	if os.Getenv("NINES_LONG") != "" {
 		samples = 100_000
@@ -56,8 +57,8 @@ func TestSamplerAgreesWithCounting(t *testing.T) {
 		"latent errors":     {Shape: five, Life: life, Repair: day, Latent: d("weibull(2, 100d)"), Scrub: d("exponential(2d)")},
 		"no scrub":          {Shape: six, Life: life, Repair: d("3d"), Latent: life},
 		"read errors":       {Shape: six, Life: life, Repair: d("3d"), Unreadable: 0.05},
-		"local groups":      {Shape: local, Life: life, Repair: d("14d")},
-		"local read errors": {Shape: local, Life: life, Repair: d("3d"), Unreadable: 0.05, Latent: life, Scrub: d("7d")},
+		"local groups":      {Shape: local, Code: grouped.Code(), Life: life, Repair: d("14d")},
+		"local read errors": {Shape: local, Code: grouped.Code(), Life: life, Repair: d("3d"), Unreadable: 0.05, Latent: life, Scrub: d("7d")},
 		"mirrors":           {Shape: shape(raid.Level10, 12), Life: life, Repair: d("7d"), Discipline: durability.Serial},
 		"groups overlap":    {Shape: shape(raid.Level10, 5), Life: life, Repair: d("7d"), Unreadable: 0.01, Latent: life, Scrub: day},
 	} {

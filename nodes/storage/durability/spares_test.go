@@ -106,5 +106,5 @@ func group(disks, tolerates int64) Shape {
 	for i := range group {
 		group[i] = int64(i)
 	}
-	return Shape{Disks: disks, Groups: [][]int64{group}, Tolerates: tolerates}
+	return Shape{disks, [][]int64{group}, tolerates}
 }
