@@ -148,7 +148,7 @@ func (e *erasure) Params() []param.Param {
 			Doc: "number of data fragments per erasure-coded block. Without `local`, any set of that many fragments is enough to decode the block"},
 		{Name: "local", Label: "local groups", Value: param.Int(&e.local, 0, 254),
 			Doc: "makes the code a local reconstruction code, as in Azure: the data fragments form this many groups, each with one more parity fragment. " +
-				"A single lost fragment is rebuilt from its group alone. {data: 12, local: 2, parity: 2} is LRC(12,2,2), with 16 fragments; default: no groups"},
+				"A single lost fragment is rebuilt from its group alone. {data: 12, local: 2, parity: 2} is LRC(12,2,2), with 16 fragments; default, or 0: no groups"},
 		{Name: "parity", Label: "parity fragments", Value: param.Int(&e.parity, 1, 254), Default: "3",
 			Doc: "number of parity fragments that cover all data of a block. The block survives the loss of any that many fragments, or of one more with `local`"},
 		{Name: "write", Label: "fragments per write", Value: param.Int(&e.write, 1, 255),

@@ -1,5 +1,5 @@
 title: Replicas or erasure codes?
-conclusion: "On 20 racks, a block is unreadable for {copies: unreadable(fs)} of the time with three replicas, and {rs-10-4: unreadable(fs)} with RS(10,4). On 4 racks, RS(10,4) is worse: {few-racks: unreadable(fs)}. Repairs move the data {copies: repair-traffic(fs)} with replicas, and {rs-10-4: repair-traffic(fs)} with RS(10,4)."
+conclusion: "On 20 racks, a block is unreadable for {copies: unreadable(fs)} of the time with three replicas, and {rs-10-4: unreadable(fs)} with RS(10,4). On 4 racks, RS(10,4) is worse: {few-racks: unreadable(fs)}."
 lesson: |
   A fleet of 40 machines in 20 racks stores files for a year. Machines reboot,
   disks fail, and racks lose power. There are four ways to store a block.
