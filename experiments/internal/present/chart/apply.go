@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/plots"
 	"nines/sim/words"
 )
@@ -206,7 +207,7 @@ func (s *Style) UprightAxes() int { return len(s.upright) }
 func ownLabel(own, usual string) string {
 	_, unit := cutUnit(usual)
 	stated := plots.LabelUnit(own)
-	isRateOrShare := stated == "per second" || stated == "%"
+	isRateOrShare := stated == units[axes.Rate] || stated == units[axes.Share]
 	if unit == "" || stated == unit || isRateOrShare {
 		return own
 	}

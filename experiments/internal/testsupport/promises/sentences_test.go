@@ -43,7 +43,7 @@ var mayReadSentences = map[string]string{
 	"experiments/internal/course/grade/grade.go":            "stacks of the Go runtime",
 	"workloads/history/events.go":                           "logs of Jepsen",
 	"experiments/trace/recorder.go":                         "kinds of events, which the trace format fixes",
-	"plots/axis.go":                                         "the unit in Axis.Label, which programs pass as one string",
+	"plots/label.go":                                        "the unit in Axis.Label, which programs pass as one string",
 	"plots/machinefonts.go":                                 "names of fonts",
 	"sim/determinism/load.go":                               "Go source",
 }

@@ -107,7 +107,7 @@ func (m *mover) bottleneck(b *block) (*crew, backlog) {
 		}
 		racks++
 		if m.draws.Below(racks) == 0 { // one DataNode rebuilds all fragments, in any of their racks
-			rack, ofRack = r.crew, backlog{all: r.confined * left, earlier: r.confined * earlier}
+			rack, ofRack = r.crew, backlog{all: float64(r.confined * left), earlier: float64(r.confined * earlier)}
 		}
 	}
 	if ofRack.all/rack.drain <= ofFleet.all/fleet.drain {
