@@ -115,10 +115,13 @@ func (a *app) explain(name string, c *choice) error {
 	return p.Print()
 }
 
+// youngerNames became subjects when users could already have results folders of these names.
+var youngerNames = []string{"modelling", "degraded", "unwritable", "erasure"}
+
 // yieldsToFiles tells whether a subject is younger than some files and folders of its name.
 // A project may well have a folder postgres that holds no results.
 func yieldsToFiles(s present.Subject, typed string) bool {
-	if s.Kind == "product" || s.Kind == "synonym" || s.Name == "modelling" {
+	if s.Kind == "product" || s.Kind == "synonym" || slices.Contains(youngerNames, s.Name) {
 		return !isFolder(typed) || isThere(filepath.Join(typed, "manifest.json"))
 	}
 	return s.Kind == "part" && (s.Name == "labels" || s.Name == "question" || s.Name == "tour" || s.Name == "challenge")
