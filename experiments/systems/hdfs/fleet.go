@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/systems/internal/stripes"
 	"nines/network"
 	protocol "nines/nodes/storage/hdfs"
@@ -15,19 +16,18 @@ import (
 	"nines/sim/dist"
 )
 
-// fleet translates a scenario for `fidelity: stripes`. What that cannot honour is refused: the error
-// is about a key of the system, or else about a fault.
-func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet, key, fault string, err error) {
-	key, err = o.checkFleet(s, s.System(name))
+// fleet translates a scenario for `fidelity: stripes`. What that cannot honour is refused.
+func (o *options) fleet(s *experiments.Scenario, name string) (*stripes.Fleet, *computed.Refusal) {
+	key, err := o.checkFleet(s, s.System(name))
 	if err != nil {
-		return nil, key, "", err
+		return nil, &computed.Refusal{Key: key, Err: err}
 	}
-	f = &stripes.Fleet{
+	f := &stripes.Fleet{
 		Options: o.settings(), Disks: o.disks, DiskSpeed: o.transfer,
 		CardSpeed: cmp.Or(s.Topology.Capacity.Card, network.CardDefault),
 		From:      s.Window.From.Sub(sim.Start), To: s.Window.To.Sub(sim.Start),
 	}
-	t := translator{scenario: s, options: o, name: name, racks: make(map[string][]int), index: make(map[string]int)}
+	t := translator{scenario: s, options: o, racks: make(map[string][]int), index: make(map[string]int)}
 	for i, machine := range s.Machines(experiments.Selector{Name: name + "." + dataNode}) {
 		t.index[machine], t.all = i, append(t.all, i)
 	}
@@ -45,11 +45,11 @@ func (o *options) fleet(s *experiments.Scenario, name string) (f *stripes.Fleet,
 		}
 		hazard, err := t.hazard(one)
 		if err != nil {
-			return nil, "", one.Name, fmt.Errorf("fidelity: stripes cannot follow fault %q: %w", one.Name, err)
+			return nil, &computed.Refusal{Fault: one.Name, Err: fmt.Errorf("fidelity: stripes cannot follow fault %q: %w", one.Name, err)}
 		}
 		f.Hazards = append(f.Hazards, hazard)
 	}
-	return f, "", "", nil
+	return f, nil
 }
 
 func strikesNobody(t experiments.Target) bool { return len(t.Groups) == 1 && t.Groups[0].None }
@@ -104,7 +104,6 @@ func isLossy(t *network.Topology) bool {
 type translator struct {
 	scenario *experiments.Scenario
 	options  *options
-	name     string
 	all      []int            // the DataNodes
 	racks    map[string][]int // by site
 	index    map[string]int   // by the name of a DataNode

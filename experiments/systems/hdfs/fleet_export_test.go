@@ -8,8 +8,11 @@ import (
 
 // FleetOf returns what stripes make of a file system.
 func FleetOf(s *experiments.Scenario, name string) (*stripes.Fleet, error) {
-	f, _, _, err := s.System(name).Options.(*options).fleet(s, name)
-	return f, err
+	f, refusal := s.System(name).Options.(*options).fleet(s, name)
+	if refusal != nil {
+		return nil, refusal.Err
+	}
+	return f, nil
 }
 
 // Watch lets a function audit a file system while a scenario runs.

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/systems"
 	"nines/experiments/systems/hdfs"
 	"nines/experiments/systems/internal/stripes"
+	"nines/sim/tier"
 )
 
 const fleet = `
@@ -129,10 +130,9 @@ func TestStripesMatchClosedForms(t *testing.T) {
 // These formulas are matched at one seed in the quick tier. They cover the decoder, rare layouts and repair.
 func TestStripesMatchSomeClosedForms(t *testing.T) {
 	const errorMax = 0.25
-	for _, c := range closedForms() {
-		if !slices.Contains([]string{"LRC(12,2,2)", "RS(10,4) at random on 100 racks", "three replicas, repaired", "rebuilt after an hour"}, c.name) {
-			continue
-		}
+	forms := closedForms()
+	for _, name := range []string{"LRC(12,2,2)", "RS(10,4) at random on 100 racks", "three replicas, repaired", "rebuilt after an hour"} {
+		c := forms[slices.IndexFunc(forms, func(c closedForm) bool { return c.name == name })]
 		got := c.of(follow(t, fleetOf(t, fleet, c.settings...), 1))
 		if math.Abs(got.Value/c.value-1) > errorMax {
 			t.Errorf("%s: got %+v, want %v", c.name, got, c.value)
@@ -151,20 +151,23 @@ faults:
   cut-c: {partition: c, mtbf: 30d, repair: 1h}
 measure: {to: 1y}
 `
-	const cut, errorMax = 1.0 / 721, 0.05
-	for setting, want := range map[string]float64{
-		"systems.fs.copies=3":                      cut * cut * cut,
-		"systems.fs.erasure={data: 6, parity: 3}":  3*cut*cut*(1-cut) + cut*cut*cut,
-		"systems.fs.erasure={data: 10, parity: 4}": 1 - (1-cut)*(1-cut), // two zones have five fragments
-		// A read that needs all fragments fails with any zone.
-		"systems.fs.erasure={data: 6, parity: 3, read: 9}": 1 - (1-cut)*(1-cut)*(1-cut),
-	} {
-		r := follow(t, fleetOf(t, text, setting), 1)
-		if math.Abs(r.Unreadable.Value/want-1) > errorMax {
-			t.Errorf("%s: got %+v, want %v", setting, r.Unreadable, want)
-		}
-		if r.Drifts || r.Traffic != (stripes.Estimate{Exact: true}) || r.Losses != (stripes.Estimate{Exact: true}) {
-			t.Errorf("%s: nothing is repaired or lost, but got %+v", setting, r)
+	const errorMax = 0.05
+	for _, days := range tier.Size(t, []int{30}, []int{7, 30, 90, 365}) {
+		cut, zones := 1/float64(24*days+1), strings.ReplaceAll(text, "30d", fmt.Sprint(days, "d"))
+		for setting, want := range map[string]float64{
+			"systems.fs.copies=3":                      cut * cut * cut,
+			"systems.fs.erasure={data: 6, parity: 3}":  3*cut*cut*(1-cut) + cut*cut*cut,
+			"systems.fs.erasure={data: 10, parity: 4}": 1 - (1-cut)*(1-cut), // two zones have five fragments
+			// A read that needs all fragments fails with any zone.
+			"systems.fs.erasure={data: 6, parity: 3, read: 9}": 1 - (1-cut)*(1-cut)*(1-cut),
+		} {
+			r := follow(t, fleetOf(t, zones, setting), 1)
+			if math.Abs(r.Unreadable.Value/want-1) > errorMax {
+				t.Errorf("%d days, %s: got %+v, want %v", days, setting, r.Unreadable, want)
+			}
+			if r.Drifts || r.Traffic != (stripes.Estimate{Exact: true}) || r.Losses != (stripes.Estimate{Exact: true}) {
+				t.Errorf("%d days, %s: nothing is repaired or lost, but got %+v", days, setting, r)
+			}
 		}
 	}
 }

@@ -2,7 +2,6 @@ package hdfs
 
 import (
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
@@ -33,9 +32,9 @@ func (*options) Method() computed.Method {
 
 // Model returns the computation of fidelity: stripes.
 func (o *options) Model(s *experiments.Scenario, name string) (computed.Model, *computed.Refusal) {
-	fleet, key, fault, err := o.fleet(s, name)
-	if err != nil {
-		return nil, &computed.Refusal{Key: key, Fault: fault, Err: err}
+	fleet, refusal := o.fleet(s, name)
+	if refusal != nil {
+		return nil, refusal
 	}
 	return func(seed uint64, confidence float64, interrupted func() bool) (computed.Result, error) {
 		r, err := fleet.Estimate(seed, confidence, interrupted)
@@ -60,7 +59,7 @@ func (o *options) values(r stripes.Result) map[string]computed.Value {
 func scaled(e stripes.Estimate, factor float64) computed.Value {
 	v := computed.Value{Value: e.Value * factor, Low: e.Low * factor, High: e.High * factor, Samples: e.Samples, Exact: e.Exact}
 	if e.Withheld != "" {
-		v.Withheld = words.Capital(strings.TrimSuffix(e.Withheld, ".")) + "."
+		v.Withheld = words.Capital(e.Withheld) + "."
 	}
 	v.Method = "rare-event sampling and a model margin"
 	if e.Exact {

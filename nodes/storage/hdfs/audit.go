@@ -49,7 +49,8 @@ func (c *Cluster) Audit() (a Audit) {
 		if places[size] == nil {
 			places[size] = c.vacancies(size)
 		}
-		if a.Thin += one(s.tally(f.serving).count < s.width()); places[size].short(s, f.serving) {
+		a.Thin += one(s.tally(f.serving).count < s.width())
+		if places[size].short(s, f.serving) {
 			a.Short, a.Unnoticed = a.Short+1, a.Unnoticed+one(!places[size].short(s, f.believed))
 		}
 	}

@@ -23,7 +23,8 @@ func (c *Cluster) layOut(key sim.Key) {
 		for index := range s.blocks {
 			size, width := s.replicaSize(index), s.at(index).width()
 			w.scheme, w.size = s.at(index), size
-			if chosen = p.choose(&w, chosen[:0], width); len(chosen) < width {
+			chosen = p.choose(&w, chosen[:0], width)
+			if len(chosen) < width {
 				w.size = -unlimited // the last gaps are too small: the image overfills a little
 				chosen = p.choose(&w, chosen, width-len(chosen))
 			}
@@ -31,7 +32,8 @@ func (c *Cluster) layOut(key sim.Key) {
 				slots[i] = uint16(node)
 				p.nodes[node].free -= size
 			}
-			if slots = slots[width:]; c.carried > 0 {
+			slots = slots[width:]
+			if c.carried > 0 {
 				c.preload(block{id: c.id(file, index), key: file}, chosen)
 			}
 		}

@@ -95,7 +95,8 @@ function numbers(estimates) {
   return [...new Set(estimates.map(({ title }) => pick(title)))].flatMap((title) => [
     element("dt", title),
     ...estimates.filter((each) => pick(each.title) === title).map(({ variant, value, low, high, runs }) => {
-      const basis = [low && say("interval", low, high), [say("computed"), say("oneRun")][runs] ?? say("runs", runs)].filter((words) => words).join(", ");
+      const counted = runs === 1 ? say("oneRun") : say("runs", runs);
+      const basis = [low && say("interval", low, high), runs === 0 ? say("computed") : counted].filter((words) => words).join(", ");
       return element("dd", variant && `${label("variants", variant)}: `, element("b", pick(value)), element("span.hint", ` (${basis})`));
     }),
   ]);

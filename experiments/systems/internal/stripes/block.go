@@ -121,7 +121,8 @@ func (m *mover) settle(b *block) (moved int) {
 	outages := len(b.outages)
 	b.outages = slices.DeleteFunc(b.outages, func(o outage) bool { return o.until <= b.now })
 	// A DataNode that returns may be the target or the rack that the block has been waiting for.
-	needsReview := b.repair.next() <= b.now || b.noticed && len(b.outages) < outages
+	returnHelps := b.noticed && len(b.outages) < outages
+	needsReview := returnHelps || b.repair.next() <= b.now
 	for i := range b.replicas {
 		r := &b.replicas[i]
 		wasCounted := r.counted

@@ -105,13 +105,14 @@ func (r Result) withholding(reason string) Result {
 	return r
 }
 
+// areEnough tells whether sampling can stop: after the usual batches if no estimate is rough, and
+// otherwise after twice as many.
 func areEnough(batches []tally) bool {
-	const confidence = 0.95
 	if len(batches) != usualBatches {
 		return len(batches) == 2*usualBatches
 	}
 	for quantity := range quantities {
-		i := sampled(batches, quantity, confidence)
+		i := sampled(batches, quantity, stats.Confidence)
 		if i.High-i.Low > 2*errorRough*i.Value {
 			return false
 		}
@@ -169,10 +170,12 @@ func (m *model) estimate(batches []tally, quantity int, confidence float64) Esti
 	if quantity == unreadable || quantity == degraded {
 		e.High = min(e.High, 1)
 	}
+	isNarrow := e.Low*spreadMax >= e.Value && e.High <= e.Value*spreadMax
+	doubtPrevails := up >= i.High/i.Value && i.Low > 0
 	switch {
-	case e.Low*spreadMax >= e.Value && e.High <= e.Value*spreadMax:
+	case isNarrow:
 		return e
-	case up >= i.High/i.Value && i.Low > 0:
+	case doubtPrevails:
 		return Estimate{Withheld: doubtful}
 	}
 	return Estimate{Withheld: noisy}

@@ -138,7 +138,10 @@ func (m *model) followsAll(z *hazard) bool { return m.watchesAll && m.closes(z.H
 // hasRareLengths tells whether much of a hazard's downtime comes from strikes that are too rare to be
 // drawn. Histories take lengths as they come, so they would miss it without any sign.
 func (m *model) hasRareLengths(z hazard) bool {
-	const count, rare, commonShareMin = 8192, 8, 0.75
+	// A stratum has about a thousand histories in a batch, so it seldom draws the longest thousandth.
+	// The interval still covers the truth while the others have three quarters of the downtime.
+	const count, commonShareMin = 8192, 0.75
+	const rare = count / 1000
 	if z.Harm == FailsDisk && !m.followsAll(&z) { // its length plays no part
 		return false
 	}

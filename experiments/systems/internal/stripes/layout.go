@@ -54,7 +54,8 @@ func (m *model) newLayouts() layouts {
 // to chance. Unless that can be tilted, a fatal crowding must be common enough to be drawn, or
 // the greatest that is drawn must be too common for the tail of a distribution.
 func (l *layouts) survey(m *model) (isCovered bool) {
-	const blocks, fatalMin, greatestMin = 2048, 4, 2048 / 5
+	const blocks = 4 * freshLayouts
+	const fatalMin, greatestMin = blocks / freshLayouts, blocks / 5 // one in each batch; a fifth of all
 	draws := sim.NewKey(0, 0, "stripes.layouts", sim.NoEntity).At(0, 0)
 	counts := make([]int, m.width+1)
 	for range blocks {

@@ -64,9 +64,11 @@ const depthMax = 100_000
 
 func (s *sampler) gaveUp() bool { return s.steps >= s.stepsMax }
 
+// freshLayouts is how many new blocks a batch begins with.
+const freshLayouts = 512
+
 // batch returns an unbiased tally of the life of one block.
 func (s *sampler) batch() (t tally) {
-	const freshLayouts = 512
 	s.fills = s.newFills(&s.draws)
 	s.comb, s.splitSteps = s.draws.Float64(), 0
 	for range freshLayouts {

@@ -171,18 +171,8 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 			exposed = append(exposed, i)
 		}
 	}
-	others, picks := int(z.Pool)-len(exposed), int(z.Picks)-blow.hits
 	if m.followsAll(z) {
-		for _, node := range z.Units[0] {
-			if slices.ContainsFunc(exposed, func(i int) bool { return b.replicas[i].DataNode == node }) {
-				continue
-			}
-			if m.draws.Below(uint64(others)) < uint64(picks) {
-				m.begin(b, outage{blow.hazard, int32(node), until})
-				picks--
-			}
-			others--
-		}
+		m.burstElsewhere(b, blow, exposed, until)
 	}
 	why := m.cause(b, z)
 	why.company = power(why.company, blow.hits)
@@ -192,6 +182,22 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 		exposed = slices.Delete(exposed, at, at+1)
 		r.suffer(z.Harm, &why)
 		m.begin(b, outage{blow.hazard, int32(r.DataNode), until})
+	}
+}
+
+// burstElsewhere spreads the rest of a burst over the DataNodes that have none of the exposed replicas.
+func (m *mover) burstElsewhere(b *block, blow blow, exposed []int, until float64) {
+	z := &m.hazards[blow.hazard]
+	others, picks := int(z.Pool)-len(exposed), int(z.Picks)-blow.hits
+	for _, node := range z.Units[0] {
+		if slices.ContainsFunc(exposed, func(i int) bool { return b.replicas[i].DataNode == node }) {
+			continue
+		}
+		if m.draws.Below(uint64(others)) < uint64(picks) {
+			m.begin(b, outage{blow.hazard, int32(node), until})
+			picks--
+		}
+		others--
 	}
 }
 
