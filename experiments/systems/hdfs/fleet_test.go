@@ -199,11 +199,12 @@ func TestStripesWithholdWhatTheyCannotEstimate(t *testing.T) {
 		zones = append(zones, fmt.Sprintf("z%dx: {racks: 5, machines: 1}", zone))
 	}
 	for want, settings := range map[string][]string{
-		"repair is busy":         {"systems.fs.files=100000", "measure.to=1d", "faults.a={fail: each(disk), mtbf: 1h, repair: 1m}"},
-		"too rare to be sampled": {"sites={" + strings.Join(zones, ", ") + "}", "systems.fs.erasure={data: 6, parity: 3}", "faults.a={crash: z1x, mtbf: 1y, mttr: 1h}"},
-		"raise copy-timeout":     {"systems.fs={files: 1000, copy-speed: 10kB/s}", "faults.a={fail: each(disk), mtbf: 50y, repair: 1d}"},
-		"a fault of their own":   {`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "mixture(0.99997: 1s, 0.00003: 2000m)"}`},
-		"none of the sampled":    {"faults.a={crash: rack1, mtbf: 1y, mttr: 1h}"},
+		"repair is busy":          {"systems.fs.files=100000", "measure.to=1d", "faults.a={fail: each(disk), mtbf: 1h, repair: 1m}"},
+		"too rare to be sampled":  {"sites={" + strings.Join(zones, ", ") + "}", "systems.fs.erasure={data: 6, parity: 3}", "faults.a={crash: z1x, mtbf: 1y, mttr: 1h}"},
+		"raise copy-timeout":      {"systems.fs={files: 1000, copy-speed: 10kB/s}", "faults.a={fail: each(disk), mtbf: 50y, repair: 1d}"},
+		"a fault of their own":    {`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "mixture(0.99997: 1s, 0.00003: 2000m)"}`},
+		"its longest occurrences": {`faults.a={crash: each(fs.datanode), mtbf: 30d, repair: "lognormal(5s, 2.5)"}`},
+		"none of the sampled":     {"faults.a={crash: rack1, mtbf: 1y, mttr: 1h}"},
 	} {
 		got := follow(t, fleetOf(t, fleet, settings...), 1).Unreadable
 		if !strings.Contains(got.Withheld, want) || got.Value != 0 {

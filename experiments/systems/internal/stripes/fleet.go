@@ -139,8 +139,8 @@ func (m *model) followsAll(z *hazard) bool { return m.watchesAll && m.closes(z.H
 // drawn. Histories take lengths as they come, so they would miss it without any sign.
 func (m *model) hasRareLengths(z hazard) bool {
 	// A stratum has about a thousand histories in a batch, so it seldom draws the longest thousandth.
-	// The interval still covers the truth while the others have three quarters of the downtime.
-	const count, commonShareMin = 8192, 0.75
+	// The limit lies between lognormal lengths of sigma 2, whose intervals cover, and of 2.5.
+	const count, commonShareMin = 32_000, 0.8
 	const rare = count / 1000
 	if z.Harm == FailsDisk && !m.followsAll(&z) { // its length plays no part
 		return false
