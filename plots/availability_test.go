@@ -46,6 +46,22 @@ func TestDowntimeOnTheOtherSide(t *testing.T) {
 	}
 }
 
+func TestAnAxisWithoutValuesNamesNone(t *testing.T) {
+	linear := Axis{Label: "Availability, %", Unavailabilities: true}
+	for _, y := range []Axis{linear, {Label: "Availability, %", Scale: Nines}} {
+		a := yearly(Axis{Categories: []string{"only"}}, 1, math.NaN())
+		a.Y = y
+		said := saying(a)
+		if strings.ContainsAny(said, "0123456789") || !strings.Contains(said, "Availability") {
+			t.Error(said)
+		}
+	}
+	withGoal := saying(yearly(Axis{}, 1, math.NaN()))
+	if !strings.Contains(withGoal, "53 min") {
+		t.Errorf("a goal gives the axis no scale: %s", withGoal)
+	}
+}
+
 func TestUnseenOnlyInTheTable(t *testing.T) {
 	drawn := yearly(Axis{}, 1, 1e-4, 1e-6)
 	listed := drawn

@@ -20,6 +20,7 @@ type ruler struct {
 	scale
 	least, most  float64 // the coordinates between which the scale is true
 	below, above bool    // there is an edge at from, and one at to
+	isBlank      bool    // neither data nor the author gave it a scale, so it names no values
 }
 
 // ruler returns the axis with room for some coordinates. span is Axis.span or Axis.valueSpan.
@@ -50,6 +51,9 @@ func (a Axis) ruler(coordinates []float64, span func(Axis, []float64) (low, high
 		r.to += float64(edgeShare * (r.most - r.least))
 	}
 	r.axis.countsNines = r.needsCounting()
+	hasPlace := func(at float64) bool { return !math.IsNaN(at) }
+	isScaledByAuthor := a.Categories != nil || a.ends() != nil || a.Range != Range{}
+	r.isBlank = !isScaledByAuthor && !slices.ContainsFunc(coordinates, hasPlace)
 	return r
 }
 
@@ -100,6 +104,9 @@ func (r ruler) interval(of reach) reach {
 // ticks names round values and the edges, about so many steps apart.
 func (r ruler) ticks(steps int) (unit string, ticks []tick) {
 	unit, ticks = r.axis.ticks(r.least, r.most, steps)
+	if r.isBlank {
+		return unit, nil // "0.2 %" beside an empty frame would read as a result
+	}
 	return unit, r.withEdges(ticks)
 }
 
