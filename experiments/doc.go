@@ -47,7 +47,7 @@
 //	}
 //	o, err := f.Variants[0].Run(sim.Options{Seed: 1})
 //	for _, m := range f.Variants[0].Measures {
-//		fmt.Println(m.Text, m.Measure.Evaluate(o, m.Args))
+//		fmt.Println(m.Text, m.Evaluate(o))
 //	}
 //
 // # Faults

@@ -36,7 +36,7 @@ measure: {to: 60s, report: ["yield(minority, during cut)", "yield(majority, duri
 		return
 	}
 	for _, m := range s.Measures {
-		fmt.Println(m.Text, m.Measure.Evaluate(o, m.Args))
+		fmt.Println(m.Text, m.Evaluate(o))
 	}
 	// Output:
 	// yield(minority, during cut) 0%

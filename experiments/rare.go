@@ -44,5 +44,5 @@ func (s *Scenario) simulated() *Scenario {
 	if !s.Computed() {
 		return s
 	}
-	return &Scenario{Name: s.Name, Sites: s.Sites, Zones: s.Zones, Topology: s.Topology, Window: s.Window, Resolved: s.Resolved}
+	return &Scenario{Name: s.Name, Sites: s.Sites, Zones: s.Zones, Topology: s.Topology, Window: s.Window, Resolved: s.Resolved, isStandIn: true}
 }

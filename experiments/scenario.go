@@ -50,7 +50,8 @@ type Scenario struct {
 	// NewFollower makes the Follower of each run; nil: that of a measure, if one has any.
 	NewFollower func(*World) Follower
 
-	frozen *callGraph // nil until Freeze
+	frozen    *callGraph // nil until Freeze
+	isStandIn bool       // for a Computed scenario in a world; it lacks the systems that measures name
 }
 
 // KeepsHistories tells whether a run keeps each operation in full, or only how it

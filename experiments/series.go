@@ -161,8 +161,13 @@ func (s Series) distribution(o *Observation) (samples []Sample) {
 	return samples
 }
 
-// Evaluate computes the measure of one run, or of a part of it.
-func (e Expression) Evaluate(o *Observation) Quantity { return e.Measure.Evaluate(o, e.Args) }
+// Evaluate computes the measure of one run, or of a part of it. It is Missing if the scenario is Computed.
+func (e Expression) Evaluate(o *Observation) Quantity {
+	if o.Scenario != nil && o.Scenario.isStandIn {
+		return Quantity{Unit: e.Unit(), Missing: true}
+	}
+	return e.Measure.Evaluate(o, e.Args)
+}
 
 // buckets is in how many parts a time line divides the measured window at
 // most, unless its figure says how long they are.

@@ -17,9 +17,6 @@ const slots, warmupStep = 300, 5
 
 // Evaluate computes a measure of one run: of a steady one, after its warm-up.
 func (s *Scenario) Evaluate(e Expression, o *Observation) Quantity {
-	if s.Computed() {
-		return Quantity{Unit: e.Unit(), Missing: true}
-	}
 	if !s.Window.FindWarmup || !e.followed() {
 		return e.Evaluate(o)
 	}

@@ -225,6 +225,26 @@ func TestOtherSystemsAndWorkloadsAreLeftOut(t *testing.T) {
 		`figure 1 is left out`, `linearizable\(db\): no estimate With mode: toy, no requests`)
 }
 
+func TestARunOfAComputedScenarioHasNoValues(t *testing.T) {
+	settings := []string{"load.users={calls: db, open: 10/s}", "systems.db={kind: register}", "measure.report=[away(box), linearizable(db)]"}
+	f, err := decode.File("toys.yaml", []byte(toys), settings, newShop(t).registry)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := f.Variants[0]
+	o, err := s.Run(sim.Options{Seed: 1})
+	if err != nil || len(s.Measures) < 2 {
+		t.Fatal(err, s.Measures)
+	}
+	for _, m := range s.Measures {
+		for _, q := range []experiments.Quantity{m.Evaluate(o), m.Evaluate(o.During(0, 1)), s.Evaluate(m, o)} {
+			if !q.Missing {
+				t.Errorf("%s is %+v", m.Text, q)
+			}
+		}
+	}
+}
+
 func TestARefusalPointsAtItsKeyOrFault(t *testing.T) {
 	s := newShop(t)
 	s.has(s.do(2, 0, "run", "toys.yaml", "--set", "systems.box.depth=0"), "toys are deeper.*depth=0")
