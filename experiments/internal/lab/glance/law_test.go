@@ -107,6 +107,25 @@ func TestLookingChangesNothing(t *testing.T) {
 	}
 }
 
+// struck returns the simulated variants of a lesson, with more faults. A computed one would refuse them.
+func struck(t *testing.T, name string, faults ...string) []*experiments.Scenario {
+	variants, places := lesson(t, name).Variants, []string{"faults."}
+	isComputed := (*experiments.Scenario).Computed
+	if slices.ContainsFunc(variants, isComputed) {
+		places = nil
+		for _, s := range slices.DeleteFunc(variants, isComputed) {
+			places = append(places, "study.variants."+s.Name+".faults.")
+		}
+	}
+	var settings []string
+	for _, place := range places {
+		for _, fault := range faults {
+			settings = append(settings, place+fault)
+		}
+	}
+	return slices.DeleteFunc(lesson(t, name, settings...).Variants, isComputed)
+}
+
 // All machines crash and return, some of them paused before their start. The instants are
 // dense where they read their disks.
 func TestLookingAtTheBroken(t *testing.T) {
@@ -123,7 +142,7 @@ func TestLookingAtTheBroken(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			focus.Scenarios(t, lesson(t, name).Variants...)
-			for _, s := range lesson(t, name, "faults.all-down={crash: all, at: 200ms, for: 100ms}", "faults.some-stand={pause: minority, at: 300ms, for: 100ms}").Variants {
+			for _, s := range struck(t, name, "all-down={crash: all, at: 200ms, for: 100ms}", "some-stand={pause: minority, at: 300ms, for: 100ms}") {
 				w := s.Start(sim.Options{Seed: 1})
 				for _, at := range instants {
 					runTo(t, w, time.Duration(at))
