@@ -191,9 +191,9 @@ func composed(t *testing.T) (needed, others []string) {
 var (
 	verbatim = regexp.MustCompile(`(?s)<style.*?</style>|<script.*?</script>|<pre.*?</pre>|<code.*?</code>`)
 	readable = regexp.MustCompile(`>([^<]+)|(?:aria-label|data-is)="([^"]*)"`)
-	// The lessons quote commands, a title and English terms. Messages have fields, and faults, settings
+	// The lessons quote commands, two titles and English terms. Messages have fields, and faults, settings
 	// and measures are written as in a scenario.
-	quoted = regexp.MustCompile(`nines [ -~]+|“The [ -~]+”|（[a-z ]+）|\([^()]*\)：|\{.*?\}|[\w.-]+=|\w\([a-z][^()]*`)
+	quoted = regexp.MustCompile(`nines [ -~]+|“(?:The|Erasure Coding) [ -~]+”|（[a-z ]+）|\([^()]*\)：|\{.*?\}|[\w.-]+=|\w\([a-z][^()]*`)
 	// Names stand alone, or before a number. Two words in a row are English, as are a word after a number
 	// and those that are no names.
 	english = regexp.MustCompile(`\b[A-Za-z]+,? [a-z]{2,}\b|\d [a-z]{4,}|(?:^|[^\w-])(?:the|at|of|is|in|to|by|ok|load|failed|refused|unknown|slowest|typical|low|high)(?:$|[^\w-])`)
