@@ -27,7 +27,7 @@ type lab struct {
 	now    sim.Time
 }
 
-// open shows some variants of a text, or its first.
+// open shows some variants of a text, or the first that is simulated.
 func open(t *testing.T, text string, shown ...string) *lab {
 	t.Helper()
 	file, err := decode.File("test.yaml", []byte(text), nil, registry)
@@ -35,7 +35,8 @@ func open(t *testing.T, text string, shown ...string) *lab {
 		t.Fatal(err)
 	}
 	if shown == nil {
-		shown = []string{file.Variants[0].Name}
+		first := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return !s.Computed() })
+		shown = []string{file.Variants[first].Name}
 	}
 	l := &lab{T: t, text: text, file: file, shown: shown}
 	t.Cleanup(l.close)
