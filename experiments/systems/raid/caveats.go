@@ -14,8 +14,6 @@ var differences = []experiments.Difference{
 
 var exceptions = []experiments.Exception{
 	{Law: experiments.Effect, Case: "estimate", Reason: "The key `estimate` does not change the simulation. It only selects how P(loss) and mtbf(loss) are computed."},
-	{Law: experiments.Effect, Case: "chunk beside fidelity: counters", Reason: "With `fidelity: counters`, " +
-		"the key `chunk` only rounds sizes, such as the capacity, to whole chunks."},
 }
 
 func (o *options) idleBlock() string {

@@ -90,7 +90,9 @@ func (o *options) Params() []param.Param {
 			Doc: "how much detail is simulated. `bytes`: store real data and serve workloads; a failed disk is missing until its repair time has " +
 				"passed; only then is its written data copied to the new disk. `counters`: only track which disks have failed, which is fast enough to simulate years many times over"},
 		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "number of identical arrays, for `fidelity: counters` only"},
-		{Name: "chunk", Label: "chunk size", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used"},
+		{Name: "chunk", Label: "chunk size", Value: param.Size(&o.Chunk), Default: "64KiB",
+			Doc: "chunk size (stripe unit): how many consecutive bytes go to one disk before the next disk is used. " +
+				"With `fidelity: counters`, it only rounds sizes, such as the capacity, to whole chunks"},
 		{Name: "capacity", Label: "disk capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},
 		{Name: "disk", Label: "disk type", Value: param.Choice(&o.spinning, "ssd hdd", false, true), Default: "ssd",
 			Doc: "the type of disk. `ssd`: 100us per read, 20us per write, 500 MB/s; `hdd`: 7200 rpm, 5.5 ms mean seek time, 150 MB/s"},
