@@ -66,6 +66,7 @@ var sentences = [][2]string{
 		"机器在运行，网络分区尚未结束，而请求没有得到结果：应答的副本太少"},
 	{"line 7: faults.cut.for may not be changed: 20s → 0s", "第 7 行：不允许修改 faults.cut.for：20s → 0s"},
 	{"cut: yield(left, during cut) >= 99% is not met (result: 0%)", "未满足试验 cut 的 yield(left, during cut) >= 99%，实际为 0%"},
+	{`capacity(fs) of "copies", "rs-6-3", "lrc" and 2 more: exact`, "capacity(fs)（copies、rs-6-3、lrc 及另外 2 个）：精确值"},
 	{"store.A1 is down already", "store.A1 已经宕机"},
 	{"1 variant", "1 个方案"}, // in the label of a fault's row, if the name does not fit
 	{"simulation against theory: 3 of 3 formulas agree", "仿真与理论对比：3 个解析解中 3 个一致"},
