@@ -147,7 +147,7 @@ func TestMutatedScenarios(t *testing.T) {
 			}
 			o := w.Observe()
 			for _, m := range s.Measures {
-				m.Measure.Evaluate(o, m.Args)
+				m.Evaluate(o)
 			}
 			w.Engine.Close()
 		}
