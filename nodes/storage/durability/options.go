@@ -16,7 +16,7 @@ type Shape struct {
 	Tolerates int64     // losses that each of them survives
 }
 
-// Of returns the shape of a RAID layout. One with local groups also needs Optiono.Code.
+// Of returns the shape of a RAID layout. One with local groups also needs Options.Code.
 func Of(l raid.Layout) Shape { return Shape{l.Disks, l.Groups(), l.Tolerates()} }
 
 // Discipline says how the disks of one array are repaired. Arrays do not wait
