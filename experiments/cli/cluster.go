@@ -15,7 +15,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/cluster"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/results"
 	"nines/experiments/run"

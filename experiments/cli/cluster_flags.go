@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/cluster"
 
 	"github.com/spf13/cobra"
 )

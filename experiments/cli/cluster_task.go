@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/cluster"
 	"nines/experiments/internal/platform/tool"
 
 	"github.com/spf13/cobra"

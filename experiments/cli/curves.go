@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/scenarios/rates"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"

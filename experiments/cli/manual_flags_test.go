@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/vocabulary/intro"
 	"nines/experiments/systems"
 	"nines/sim/golden"
 )

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/tool"
-	"nines/experiments/internal/verdicts/judge"
-	"nines/experiments/internal/verdicts/theory"
+	"nines/experiments/internal/vocabulary/theory"
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/sim"

@@ -2,7 +2,7 @@ package cli
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 
 	"github.com/spf13/cobra"
 )

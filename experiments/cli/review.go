@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/sim"
 
 	"github.com/spf13/cobra"

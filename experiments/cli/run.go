@@ -15,11 +15,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"nines/experiments/figures"
-	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/cluster"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/theory"
+	"nines/experiments/internal/vocabulary/theory"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"nines/experiments/internal/scenarios/schema"
+	"nines/experiments/internal/schema"
 
 	"github.com/spf13/cobra"
 )

@@ -8,8 +8,8 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/platform/shell"
-	"nines/experiments/internal/scenarios/intro"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/intro"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 )
 

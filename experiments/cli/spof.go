@@ -12,8 +12,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/report"
 	"nines/sim"
 

@@ -18,7 +18,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/formula"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 	"nines/experiments/systems"
 	"nines/sim/dist"

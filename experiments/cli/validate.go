@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/kinds"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/validate"

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/experiments/policies"
 )

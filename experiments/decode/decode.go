@@ -13,9 +13,9 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/scenarios/mistake"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/present/activity"
+	"nines/experiments/internal/scenarios/activity"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/sim"
 	"nines/sim/words"

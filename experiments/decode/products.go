@@ -6,8 +6,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 	"nines/sim/words"
 )

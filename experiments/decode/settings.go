@@ -8,7 +8,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim/words"
 )
 

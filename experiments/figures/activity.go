@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/present/activity"
 	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/scenarios/activity"
 	"nines/plots"
 	"nines/sim"
 	"nines/sim/words"

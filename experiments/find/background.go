@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 )
 
 // foregroundMeasures are those that optional background work cannot affect, except through a resource

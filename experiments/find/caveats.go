@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim/words"

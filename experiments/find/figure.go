@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/scenarios/axes"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/plots"
 )

@@ -9,9 +9,9 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/judge"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )

@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
 

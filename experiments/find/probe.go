@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim"
 	"nines/sim/dist"

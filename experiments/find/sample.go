@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 	"nines/experiments/run"
 	"nines/experiments/stats"

@@ -10,9 +10,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"

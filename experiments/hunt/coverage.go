@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"

@@ -11,10 +11,10 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim/words"
 )
 

@@ -9,8 +9,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
 )

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
 )

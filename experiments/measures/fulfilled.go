@@ -2,7 +2,7 @@ package measures
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/workloads/measure"
 )

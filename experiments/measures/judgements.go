@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"

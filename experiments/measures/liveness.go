@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 
 	"github.com/jedib0t/go-pretty/v6/text"

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 )
 
 // The elements of a JUnit report, as far as programs that read one agree on

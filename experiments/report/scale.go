@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/sim/words"

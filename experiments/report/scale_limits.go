@@ -3,7 +3,7 @@ package report
 import (
 	"strconv"
 
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 )

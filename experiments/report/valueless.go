@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 	"nines/nodes/ask"
 	"nines/sim"

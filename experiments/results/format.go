@@ -12,8 +12,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/tool"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"

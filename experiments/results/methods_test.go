@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/results"
 	"nines/experiments/run"

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/computed"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/nodes/ask"
 	"nines/sim/words"

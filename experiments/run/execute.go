@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"

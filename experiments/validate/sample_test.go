@@ -7,7 +7,7 @@ import (
 	"testing/fstest"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/kinds"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/systems"
 	"nines/sim/tier"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"

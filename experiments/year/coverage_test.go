@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/testsupport/focus"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/testsupport/plainrun"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"

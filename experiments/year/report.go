@@ -7,8 +7,8 @@ import (
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 )

@@ -6,7 +6,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/sim/words"
 )

@@ -3,7 +3,7 @@ package year
 import (
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 )
 

@@ -4,8 +4,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 )
 
 // judges tells whether the model stands for the design, so that the study may give verdicts.

@@ -10,8 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/importer"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/systems"
 	"nines/sim"
 	"nines/sim/tier"

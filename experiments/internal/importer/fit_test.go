@@ -13,8 +13,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/importer"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim/tier"

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/lab/steer"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 	"nines/workloads/history"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/axes"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
 

@@ -3,7 +3,7 @@ package present
 import (
 	"fmt"
 
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/sim/words"
 )
 

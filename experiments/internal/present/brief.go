@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

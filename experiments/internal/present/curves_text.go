@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/sim/words"

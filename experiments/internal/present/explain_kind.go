@@ -6,7 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
-	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/vocabulary/intro"
 	"nines/nodes/ask"
 	"nines/sim/words"
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/intro"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/intro"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"

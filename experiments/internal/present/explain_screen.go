@@ -3,7 +3,7 @@ package present
 import (
 	"strings"
 
-	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/vocabulary/intro"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )

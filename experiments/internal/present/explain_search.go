@@ -6,8 +6,8 @@ import (
 
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/search"
-	"nines/experiments/internal/scenarios/intro"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/intro"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 
 	"github.com/jedib0t/go-pretty/v6/table"

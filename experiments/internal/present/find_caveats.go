@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/verdicts/caveat"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"

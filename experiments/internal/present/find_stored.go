@@ -12,7 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 )

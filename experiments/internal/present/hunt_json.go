@@ -3,8 +3,8 @@ package present
 import (
 	"nines/experiments"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 )
 

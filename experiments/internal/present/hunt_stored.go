@@ -8,7 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/experiments/trace"
 	"nines/plots"

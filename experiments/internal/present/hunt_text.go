@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"nines/experiments/hunt"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/sim/words"
 

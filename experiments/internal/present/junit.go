@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/year"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/report"
 	"nines/experiments/year"
 )

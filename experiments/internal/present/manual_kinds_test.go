@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 	"nines/experiments/systems"
 	"nines/sim/golden"

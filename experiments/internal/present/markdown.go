@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/vocabulary/intro"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )

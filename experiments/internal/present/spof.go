@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/sim"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/sim/words"
 )
 

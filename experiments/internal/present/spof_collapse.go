@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 )
 
 // This file reports the stress test of nines spof, which briefly pauses (stalls) a service to see whether

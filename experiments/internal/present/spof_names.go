@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/sim/words"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/present/architecture"
 	"nines/experiments/internal/present/layout"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/sim/words"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/verdicts/spof"
 )
 
 func spofHeadline(losses ...*spof.Loss) string {

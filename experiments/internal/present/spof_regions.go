@@ -3,7 +3,7 @@ package present
 import (
 	"slices"
 
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/failure/spof"
 	"nines/sim/words"
 )
 

@@ -9,8 +9,8 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/internal/scenarios/trees"
+	"nines/experiments/internal/vocabulary/intro"
 	"nines/nodes"
 	"nines/sim/dist"
 )

@@ -8,10 +8,10 @@ import (
 	"unicode"
 
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

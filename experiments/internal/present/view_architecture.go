@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present/architecture"
 	"nines/experiments/internal/present/layout"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

@@ -8,8 +8,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present/layout"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim"

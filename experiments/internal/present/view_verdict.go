@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/present/layout"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 )

@@ -1,7 +1,7 @@
 package present
 
 import (
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/year"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim/words"

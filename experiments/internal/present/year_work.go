@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"nines/experiments/internal/present/digits"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

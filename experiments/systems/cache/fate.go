@@ -2,7 +2,7 @@ package cache
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 )
 
 var _ judge.Calling = (*options)(nil)

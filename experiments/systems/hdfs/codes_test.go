@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"

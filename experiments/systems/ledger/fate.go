@@ -1,7 +1,7 @@
 package ledger
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 )
 

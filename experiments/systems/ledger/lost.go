@@ -3,7 +3,7 @@ package ledger
 import (
 	"sync"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/ledger"

@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"

@@ -1,7 +1,7 @@
 package log
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/log"
 	"nines/sim"

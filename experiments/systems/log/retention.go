@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/mistake"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/operations/metrics"

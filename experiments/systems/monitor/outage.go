@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"

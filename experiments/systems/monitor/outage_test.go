@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"nines/experiments/decode"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems"
 	"nines/sim"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/operations/monitor"
 	"nines/sim"

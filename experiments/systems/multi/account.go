@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/convergence"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"

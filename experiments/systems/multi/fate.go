@@ -1,7 +1,7 @@
 package multi
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/replication/multi"
 	"nines/sim"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/experiments/systems/raft"

@@ -3,7 +3,7 @@ package paxos
 import (
 	"slices"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"nines/experiments/decode"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/sim"
 	"nines/workloads/history"

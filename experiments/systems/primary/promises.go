@@ -2,7 +2,7 @@ package primary
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 )
 

@@ -3,7 +3,7 @@ package primary
 import (
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim/dist"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/nodes/disk"
 	"nines/nodes/operations/backup"

@@ -1,7 +1,7 @@
 package queue
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/queue"
 	"nines/sim"

@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/convergence"
 	"nines/experiments/systems/internal/shared"

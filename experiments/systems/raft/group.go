@@ -2,7 +2,7 @@ package raft
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"

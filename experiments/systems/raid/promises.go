@@ -1,6 +1,6 @@
 package raid
 
-import "nines/experiments/internal/verdicts/judge"
+import "nines/experiments/internal/judge"
 
 var _ judge.Promising = (*options)(nil)
 

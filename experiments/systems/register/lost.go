@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/disk"

@@ -3,7 +3,7 @@ package saga
 import (
 	"slices"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	protocol "nines/nodes/transactions/saga"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/saga"
 	"nines/nodes/view"

@@ -1,7 +1,7 @@
 package saga
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/workloads/history"
 )
 

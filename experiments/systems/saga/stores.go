@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/nodes/replication/multi"
 	protocol "nines/nodes/transactions/saga"

@@ -1,7 +1,7 @@
 package service
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 )
 

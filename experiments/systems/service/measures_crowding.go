@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/service"
 	"nines/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 )
 
 var _ judge.Slow = (*options)(nil)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/schedule"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/sharded"

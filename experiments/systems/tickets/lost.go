@@ -2,7 +2,7 @@ package tickets
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/nodes/ask"
 	protocol "nines/nodes/coordination/tickets"

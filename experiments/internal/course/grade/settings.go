@@ -7,7 +7,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 )
 
 // alike spells the settings of products in one way, in the rules of a challenge and in some trees.

@@ -6,7 +6,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 )
 
 // Measure reads one share from a trial. The yield, the fulfilled work and those of rules all have

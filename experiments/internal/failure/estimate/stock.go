@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 )
 
 // Stocks returns the least share of a year's demand that any stock covers, and a caveat on each

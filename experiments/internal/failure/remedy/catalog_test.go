@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/year"

@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

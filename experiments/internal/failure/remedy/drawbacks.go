@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"

@@ -8,9 +8,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/dist"
 )

@@ -3,7 +3,7 @@ package remedy
 import (
 	"testing"
 
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/year"

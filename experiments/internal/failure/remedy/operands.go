@@ -10,8 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/workloads"

@@ -10,8 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 )
 

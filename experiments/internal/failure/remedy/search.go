@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 )

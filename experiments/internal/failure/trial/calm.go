@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 )
 
 // watchCalm simulates a trial without any fault. Its outcome is that of a whole year.

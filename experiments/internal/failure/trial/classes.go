@@ -6,8 +6,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/scenarios/rates"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/sim"
 )

@@ -1,8 +1,8 @@
 package trial
 
 import (
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/trigger"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
 	"nines/nodes"
 )
 

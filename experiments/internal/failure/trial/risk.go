@@ -9,9 +9,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/dist"
 )

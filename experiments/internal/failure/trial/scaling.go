@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/circles"
-	"nines/experiments/internal/verdicts/judge"
 )
 
 // An autoscaler would shrink a service under a thin load. So it is told of the work that the

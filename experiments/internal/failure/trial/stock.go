@@ -1,7 +1,7 @@
 package trial
 
 import (
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )

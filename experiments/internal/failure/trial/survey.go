@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"

@@ -3,7 +3,7 @@ package trial
 import (
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )

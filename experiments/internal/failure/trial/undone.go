@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )

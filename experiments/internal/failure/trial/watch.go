@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/sim"
 	"nines/workloads/measure"
 )

@@ -11,12 +11,12 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/failure/spof"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
-	"nines/experiments/internal/verdicts/judge"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
 )
 

@@ -11,11 +11,11 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/report"
 	"nines/experiments/systems"
 	"nines/experiments/year"

@@ -11,10 +11,10 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/find"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
 	"nines/sim"
 )

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/failure/remedy"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/scenarios/rates"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/sim"
 	"nines/sim/dist"

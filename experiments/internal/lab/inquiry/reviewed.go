@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/year"
 )
 

@@ -9,9 +9,9 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/intro"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/intro"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 )
 

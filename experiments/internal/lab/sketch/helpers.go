@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/nodes"
 )

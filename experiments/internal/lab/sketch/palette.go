@@ -9,8 +9,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/product"
 )
 
 //go:embed palette.yaml templates

@@ -10,8 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 	"nines/sim/words"
 )

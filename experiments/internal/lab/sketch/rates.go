@@ -10,10 +10,10 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/intro"
-	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/intro"
 )
 
 // What a new part begins with. The rates are guesses, and the templates say so.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/systems"
 )
 

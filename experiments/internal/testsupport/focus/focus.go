@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/kinds"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 

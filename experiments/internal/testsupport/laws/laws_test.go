@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/internal/testsupport/laws"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim/golden"

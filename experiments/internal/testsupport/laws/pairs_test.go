@@ -9,9 +9,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/testsupport/focus"
-	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/year"

@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 )
 
 // OfProduct returns the suite of a product. It has the exceptions of its kind. Effect and Defaults

@@ -120,18 +120,18 @@ func TestAnEditInvalidatesTheRunsThatItCanChange(t *testing.T) {
 	r := runOf(t, systems.Builtin())
 	isMade(t, r)
 	for path, want := range map[string]bool{
-		"sim":                                 true,
-		"network":                             true,
-		"nodes/replication/primary":           true,
-		"experiments/systems/primary":         true,
-		"experiments/decode":                  true,
-		"experiments/faults":                  true,
-		"experiments/stats":                   true,
-		"experiments/internal/verdicts/judge": true,
-		"experiments/internal/verdicts/spof":  false,
-		"experiments/year":                    false,
-		"experiments/systems/lent":            false,
-		"nodes/storage/lent":                  false,
+		"sim":                               true,
+		"network":                           true,
+		"nodes/replication/primary":         true,
+		"experiments/systems/primary":       true,
+		"experiments/decode":                true,
+		"experiments/faults":                true,
+		"experiments/stats":                 true,
+		"experiments/internal/judge":        true,
+		"experiments/internal/failure/spof": false,
+		"experiments/year":                  false,
+		"experiments/systems/lent":          false,
+		"nodes/storage/lent":                false,
 	} {
 		listed = func() (sources, error) { return edited(t, all, "nines/"+path), nil }
 		if got := isMade(t, r); got != want {

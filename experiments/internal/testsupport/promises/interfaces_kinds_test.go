@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
-	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/vocabulary/intro"
 	"nines/experiments/systems"
 	"nines/nodes"
 	"nines/sim"

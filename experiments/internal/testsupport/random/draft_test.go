@@ -9,7 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
 )
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/scenarios/kinds"
 	"nines/experiments/internal/testsupport/focus"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/systems"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"nines/experiments/internal/scenarios/kinds"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/systems"
 )
 

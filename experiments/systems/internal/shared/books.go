@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/nodes/transactions/ledger"
 )

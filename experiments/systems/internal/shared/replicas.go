@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"

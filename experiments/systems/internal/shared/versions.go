@@ -3,7 +3,7 @@ package shared
 import (
 	"slices"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 )
 
