@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/internal/vocabulary/theory"
 	"nines/experiments/results"
 	"nines/experiments/run"
@@ -145,7 +145,7 @@ func (r *running) adopt(s *results.Shards) {
 	if made := s.First.Sweep.Tool; made != tool.Name {
 		r.say("the runs were made by %s; confidence intervals, verdicts and figures are computed by %s", tool.Describe(made), tool.Name)
 	}
-	if !s.KnowsGaps() && slices.ContainsFunc(file.Variants, judge.Defers) {
+	if !s.KnowsGaps() && slices.ContainsFunc(file.Variants, fates.Defers) {
 		r.say("these runs did not record pending or lost asynchronous work, so a verdict may be too optimistic; run the sweep again")
 	}
 	r.warnOfBuilds(s.Builds, s.First.Sweep.Tool)

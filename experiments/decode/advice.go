@@ -6,16 +6,16 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/param"
 	"nines/experiments/policies"
 )
 
 // advise gives a file its caveats and remarks, but for those about recorded values.
 func (d *decoder) advise(f *experiments.File, more caveat.List) {
-	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, judge.MissingCalls(f.Variants...), guessWarning(f), d.omissionCaveats(f))
+	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, contract.MissingCalls(f.Variants...), guessWarning(f), d.omissionCaveats(f))
 	f.Remarks = slices.Concat(rangeRemarks(f), d.strayLabels, f.Caveats.Warnings())
 }
 
@@ -126,7 +126,7 @@ func countsBursts(x experiments.Expectation) string {
 
 // hidesLosses warns that fulfilled looks too good in front of a user's store that does not tell what it loses.
 func hidesLosses(s *experiments.Scenario, p *experiments.Placed) string {
-	_, tells := p.Options.(judge.Promising)
+	_, tells := p.Options.(contract.Promising)
 	if tells || !p.Kind.Judgeable() || !slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "fulfilled" }) {
 		return ""
 	}

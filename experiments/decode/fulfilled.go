@@ -6,7 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim/words"
 )
 
@@ -16,21 +16,21 @@ import (
 func (d *decoder) followWork(s *experiments.Scenario) {
 	followIntoStores(s)
 	// Lost writes cost nothing where the usual measures count them. A list that names lost shows them itself.
-	countsLosses := s.Asked == nil && len(s.Faults) > 0 && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool {
+	countsLosses := s.Asked == nil && len(s.Faults) > 0 && slices.ContainsFunc(fates.Stores(s), func(lost experiments.Expression) bool {
 		return lost.Measure.Histories && slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == lost.Text })
 	})
 	hides := false
 	for i := 0; i < len(s.Loads) && d.complete(s); i++ {
 		l := &s.Loads[i]
-		if len(l.Script) > 0 || l.Flood || !countsLosses && !judge.Differs(s, l.Name) {
+		if len(l.Script) > 0 || l.Flood || !countsLosses && !fates.Differs(s, l.Name) {
 			continue
 		}
-		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && judge.IsFulfilled(e) {
+		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && fates.IsFulfilled(e) {
 			if yield, err := d.expression(s, "yield("+l.Name+")"); err == nil { // to hold it against
 				s.AddMeasure(yield)
 			}
 			s.AddMeasure(e)
-			hides = hides || judge.Differs(s, l.Name)
+			hides = hides || fates.Differs(s, l.Name)
 		}
 	}
 	if hides {
@@ -61,12 +61,12 @@ func (d *decoder) drawFulfilled(s *experiments.Scenario) {
 // a write which a store loses counts. A long run does so only where a verdict may depend on it.
 // Otherwise it says what it has left out.
 func followIntoStores(s *experiments.Scenario) {
-	i := slices.IndexFunc(s.Measures, judge.IsFulfilled)
-	stores := judge.Stores(s)
+	i := slices.IndexFunc(s.Measures, fates.IsFulfilled)
+	stores := fates.Stores(s)
 	if i < 0 || stores == nil || s.KeepsHistories() {
 		return
 	}
-	expected := slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return judge.IsFulfilled(x.Expression) })
+	expected := slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return fates.IsFulfilled(x.Expression) })
 	if s.Long() && (!expected || len(s.Faults) == 0 || s.Operations() > experiments.KeptMax) {
 		for _, lost := range stores {
 			s.LeftOut = words.Once(s.LeftOut, lost.Text)

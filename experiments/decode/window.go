@@ -8,7 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/param"
 	"nines/sim"
 )
@@ -182,7 +182,7 @@ func usualMeasures(s *experiments.Scenario) []string {
 		if len(texts) >= measuresMax {
 			break
 		}
-		texts = append(append(texts, judge.Usual(s, &p)...), usualOfConnections(&p)...)
+		texts = append(append(texts, contract.Usual(s, &p)...), usualOfConnections(&p)...)
 	}
 	return texts[:min(len(texts), measuresMax)]
 }

@@ -7,6 +7,7 @@ import (
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim/words"
@@ -58,7 +59,7 @@ func (c *Candidate) gatherCaveats() {
 	}
 	if c.File != nil {
 		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...) // inputs given as ranges were fixed at their middle
-		all = append(all, judge.MissingCalls(c.File.Variants[0])...)
+		all = append(all, contract.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
 	// Name the systems that no workload reaches, unless a yearly study has done so for the workloads that it counts.

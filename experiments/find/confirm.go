@@ -11,6 +11,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 )
 
@@ -23,23 +24,23 @@ import (
 // refusal is an error that ends one probe, but not the search. A shortcut's effect is Harms if it can
 // only make results worse, and Helps if it can only improve them.
 
-// shortcut is a judge.Shortcut applied to one system: a change to the scenario that starts a run in
+// shortcut is a contract.Shortcut applied to one system: a change to the scenario that starts a run in
 // a state which would otherwise take very long to reach, such as an exhausted quota.
 type shortcut struct {
-	judge.Shortcut
+	contract.Shortcut
 	system string
 	change document.Entry
 }
 
 // addShortcuts applies to p all shortcuts that have the given effect, and reports whether it added
 // any. It never overrides the setting that is being searched.
-func (c *Climb) addShortcuts(p *Probe, effect judge.Effect) (taken bool) {
+func (c *Climb) addShortcuts(p *Probe, effect contract.Effect) (taken bool) {
 	if p.hasShortcut(effect) {
 		return false
 	}
 	for _, system := range p.File.Variants[0].Systems {
-		slow, ok := system.Options.(judge.Slow) // a system that offers shortcuts
-		cannotHelp := effect == judge.Helps && p.bottleneckElsewhere(system.Name)
+		slow, ok := system.Options.(contract.Slow) // a system that offers shortcuts
+		cannotHelp := effect == contract.Helps && p.bottleneckElsewhere(system.Name)
 		if !ok || cannotHelp {
 			continue
 		}
@@ -56,7 +57,7 @@ func (c *Climb) addShortcuts(p *Probe, effect judge.Effect) (taken bool) {
 	return taken
 }
 
-func (p *Probe) hasShortcut(effect judge.Effect) bool {
+func (p *Probe) hasShortcut(effect contract.Effect) bool {
 	return slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == effect })
 }
 
@@ -64,7 +65,7 @@ func (p *Probe) hasShortcut(effect judge.Effect) bool {
 // when a daily quota runs out.
 func hasQuota(s *experiments.Scenario) bool {
 	for _, system := range s.Systems {
-		if slow, ok := system.Options.(judge.Slow); ok && slices.ContainsFunc(slow.Shortcuts(), func(s judge.Shortcut) bool { return s.Effect == judge.Harms }) {
+		if slow, ok := system.Options.(contract.Slow); ok && slices.ContainsFunc(slow.Shortcuts(), func(s contract.Shortcut) bool { return s.Effect == contract.Harms }) {
 			return true
 		}
 	}
@@ -227,7 +228,7 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 // which must drain before a slight excess of load shows.
 func (c *Climb) outlastBurst(p *Probe) {
 	const requestsToDrain = 10_000 // a burst of 100 hides an excess of 1% for this many requests
-	if p.Status == Missed || !p.hasShortcut(judge.Harms) {
+	if p.Status == Missed || !p.hasShortcut(contract.Harms) {
 		return
 	}
 	affordable := p.requests * float64(c.options.Work/quotaDivisor) / float64(max(1, p.work))
@@ -280,7 +281,7 @@ func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now
 // coveredByShortcuts reports whether the slow changes of a system are handled by shortcuts. A probe
 // that missed has already had those that could help, so waiting longer cannot save it.
 func (p *Probe) coveredByShortcuts(system experiments.Placed) bool {
-	slow, ok := system.Options.(judge.Slow)
+	slow, ok := system.Options.(contract.Slow)
 	if !ok {
 		return false
 	}

@@ -8,6 +8,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -24,7 +26,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 	if !needsCheck || o.stopped() != nil {
 		return nil
 	}
-	judge.Follow(&s) // track asynchronous work, to measure the backlog
+	fates.Follow(&s) // track asynchronous work, to measure the backlog
 	w := s.Build(sim.Options{Seed: o.Seed, Interrupted: o.Interrupted})
 	defer w.Engine.Close()
 	if w.Engine.Run(s.Window.To) != nil { // the same run succeeded before, so this is an interruption
@@ -52,7 +54,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
 		}
 		// Overselling can happen only when the stock runs out.
-		stocked, hasStock := w.Systems[i].Instance.(judge.Stocked)
+		stocked, hasStock := w.Systems[i].Instance.(contract.Stocked)
 		mustSellOut := hasStock && slices.ContainsFunc(goals, isOversold)
 		if mustSellOut && !soldOut(stocked) {
 			return endedWith(judge.QuotedSystem(system.Name)+" has not sold out", "to")
@@ -62,7 +64,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 }
 
 // soldOut tells whether the stock of some key is used up, or nothing is sold from a stock at all.
-func soldOut(system judge.Stocked) bool {
+func soldOut(system contract.Stocked) bool {
 	stock, taken := system.Sales(sim.Start)
 	return len(taken) == 0 || slices.Max(slices.Collect(maps.Values(taken))) >= stock
 }

@@ -9,9 +9,10 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -63,14 +64,14 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 			open = append(open, l.Name)
 		}
 	}
-	builtIn := judge.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
+	builtIn := fates.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
 	fulfilledMayDiffer := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
 		// Lost writes lower fulfilled only in runs that record histories. A year reports them separately.
 		faultsInRecordedRuns := len(s.Faults) > 0 && !yearly(s) && !s.Long() // Long: too many operations to record
 		// Stores returns the stores' measures of data loss, and Histories marks those that need the record.
-		loses := faultsInRecordedRuns && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
+		loses := faultsInRecordedRuns && slices.ContainsFunc(fates.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
 		// A Flood is traffic that need not be served. Differs: fulfilled can differ from yield.
-		mayStayIncomplete := func(l experiments.Load) bool { return l.Open != nil && !l.Flood && judge.Differs(s, l.Name) }
+		mayStayIncomplete := func(l experiments.Load) bool { return l.Open != nil && !l.Flood && fates.Differs(s, l.Name) }
 		return loses || slices.ContainsFunc(s.Loads, mayStayIncomplete)
 	})
 	for _, text := range o.Goals {
@@ -98,7 +99,7 @@ func (w *wanted) addRules(variants []*experiments.Scenario) {
 				return !slices.ContainsFunc(other.Expectations, func(y experiments.Expectation) bool { return y.Text == x.Text })
 			}
 			sameMeasure := func(n *document.Node) bool { return n.Text == x.Text || strings.HasPrefix(n.Text, x.Expression.Text) }
-			forbidsLoss := judge.IsNever(x) && judge.IsLoss(x.Expression) // as lost(db) = 0 does
+			forbidsLoss := contract.IsNever(x) && contract.IsLoss(x.Expression) // as lost(db) = 0 does
 			switch {
 			case slices.ContainsFunc(w.written, sameMeasure): // already a goal
 			case forbidsLoss && !slices.ContainsFunc(variants, lacks):
@@ -119,7 +120,7 @@ func (w wanted) of(design *experiments.File, tolerance float64) (goals []Goal) {
 	return goals
 }
 
-func (g Goal) isFulfilled() bool { return judge.IsFulfilled(g.Expression) }
+func (g Goal) isFulfilled() bool { return fates.IsFulfilled(g.Expression) }
 
 // namesFault reports whether g is tied to one fault, as yield(users, during cut) is.
 func (g Goal) namesFault() bool {
@@ -160,7 +161,7 @@ const inFlightMax = 0.01
 // clearly worse than its yield. The argument yield is used if the runs did not measure it.
 func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) caveat.List {
 	for i, m := range s.Measures {
-		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.isFulfilled) {
+		if !fates.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.isFulfilled) {
 			continue
 		}
 		share, pending := pooled(runs, i)

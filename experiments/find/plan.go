@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -157,7 +157,7 @@ func (c *Climb) steadyCandidate(p *Probe, from, length time.Duration) *Candidate
 	}
 	changes := append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length))
 	drain := p.drain
-	hasAsyncWork := judge.Defers(c.variant)
+	hasAsyncWork := fates.Defers(c.variant)
 	if hasAsyncWork && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
 		drain = max(drain, c.variant.Window.Drain) // a system's measure, such as a saga's stuck orders, relies on the scenario's drain time
 	}

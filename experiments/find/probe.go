@@ -6,9 +6,10 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/sim"
 	"nines/sim/dist"
@@ -144,7 +145,7 @@ func (c *Climb) firstLength(p *Probe) time.Duration {
 		return time.Microsecond
 	}
 	if c.limit.Path != "" {
-		c.addShortcuts(p, judge.Reveals)
+		c.addShortcuts(p, contract.Reveals)
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
@@ -187,7 +188,7 @@ func (c *Climb) look(p *Probe) error {
 	}
 	s, had := p.File.Variants[0], len(p.samples)
 	s.Series, s.Window.Steady = nil, false // no data for figures; confidence intervals are over runs, not batch means
-	judge.Follow(s)                        // track asynchronous work, to measure the backlog
+	fates.Follow(s)                        // track asynchronous work, to measure the backlog
 	more := make([]sample, max(steadyFirst, had))
 	err := parallel.Each(len(more), c.options.Workers, func(i int) (err error) {
 		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine polls this
@@ -297,11 +298,11 @@ func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking e
 func (c *Climb) reviseSettings(p *Probe) {
 	switch p.Status {
 	case Met:
-		if c.addShortcuts(p, judge.Harms) {
+		if c.addShortcuts(p, contract.Harms) {
 			p.invalidate()
 		}
 	case Missed:
-		if c.addShortcuts(p, judge.Helps) {
+		if c.addShortcuts(p, contract.Helps) {
 			p.invalidate()
 		}
 	case Undecided:

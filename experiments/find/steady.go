@@ -10,6 +10,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads"
 )
@@ -113,14 +115,14 @@ type bySteadyLoad struct {
 func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, goals []Goal, written []*document.Node) *bySteadyLoad {
 	o.Cost, o.Progress = "", nil
 	c := &Climb{options: o, file: file, variant: v, goals: []*document.Node{}}
-	hasAsyncWork := judge.Defers(v)
+	hasAsyncWork := fates.Defers(v)
 	for i, g := range goals {
 		goesOn := g.Expression.Args["load"] == "" || slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
 			return !endsEarly(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
 		})
 		// A count of 0 means the same in runs of any length. Load alone can lose only queued work.
 		zeroCount := g.mustHoldIndefinitely() && g.never() && g.Expression.Unit() == experiments.Count
-		loadCanViolate := zeroCount && (hasAsyncWork || !judge.IsLoss(g.Expression))
+		loadCanViolate := zeroCount && (hasAsyncWork || !contract.IsLoss(g.Expression))
 		// dependsOnRun: the goal's meaning depends on the run length or on a one-off fault.
 		steady := !g.own && !g.dependsOnRun(v) && g.Expression.Unit() != experiments.Judgement
 		applies := loadCanViolate || steady
@@ -220,7 +222,7 @@ func (t *bySteadyLoad) refine(work int64) error {
 		switch {
 		case worthDeciding && mayContinue:
 			err = c.look(p)
-		case p.Status != Missed && c.addShortcuts(p, judge.Harms):
+		case p.Status != Missed && c.addShortcuts(p, contract.Harms):
 			p.invalidate()
 		case !p.warmUpKnown:
 			err = c.measureWarmUp(p)

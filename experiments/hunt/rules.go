@@ -9,8 +9,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -97,7 +97,7 @@ func withOwnProgress(s *experiments.Scenario, rules []string) []string {
 func expected(s *experiments.Scenario) (rules []experiments.Expectation) {
 	wild := slices.ContainsFunc(s.Faults, isMonkey)
 	for _, x := range s.Expectations {
-		if judge.IsNever(x) || wild && !x.Not && x.Tolerance == 0 && x.Expression.Unit().Repeats() {
+		if contract.IsNever(x) || wild && !x.Not && x.Tolerance == 0 && x.Expression.Unit().Repeats() {
 			rules = append(rules, x)
 		}
 	}
@@ -108,15 +108,15 @@ func expected(s *experiments.Scenario) (rules []experiments.Expectation) {
 // of its kinds, and any further judgement that it measures. Its own limit on a measure wins.
 func promised(s *experiments.Scenario, registry *experiments.Registry) (rules []string) {
 	own := expected(s)
-	if slices.ContainsFunc(own, func(x experiments.Expectation) bool { return judge.IsNever(x) && !isProgress(x) }) {
+	if slices.ContainsFunc(own, func(x experiments.Expectation) bool { return contract.IsNever(x) && !isProgress(x) }) {
 		return nil
 	}
 	for _, m := range s.Measures {
-		if judge.IsNever(experiments.Expectation{Expression: m}) && !judge.Completes(s.System(m.Args["system"]), m.Measure) {
+		if contract.IsNever(experiments.Expectation{Expression: m}) && !contract.Completes(s.System(m.Args["system"]), m.Measure) {
 			rules = append(rules, m.Text)
 		}
 	}
-	for _, rule := range judge.Promises(s, registry) {
+	for _, rule := range contract.Promises(s, registry) {
 		rules = words.Once(rules, rule)
 	}
 	return slices.DeleteFunc(rules, func(rule string) bool {
@@ -138,7 +138,7 @@ func applicable(rules []string, tree *document.Node, registry *experiments.Regis
 	}
 	var measures []string // one measure can be written in several ways
 	for _, x := range s.Expectations {
-		if judge.IsNever(x) && !slices.Contains(measures, x.Expression.Text) {
+		if contract.IsNever(x) && !slices.Contains(measures, x.Expression.Text) {
 			kept, measures = append(kept, x.Text), append(measures, x.Expression.Text)
 		}
 	}

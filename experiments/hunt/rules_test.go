@@ -8,7 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/hunt"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes"
@@ -53,9 +53,9 @@ func TestWhichRulesAreJudged(t *testing.T) {
 func TestEveryKindThatCountsLossesPromisesNone(t *testing.T) {
 	registry := systems.Builtin()
 	for _, kind := range registry.Systems {
-		p, ok := kind.New().(judge.Promising)
-		if promises, counts := ok && slices.Contains(p.Promises(), judge.NoLoss), registry.Measure("lost", kind) != nil; counts && !promises {
-			t.Errorf("%s does not promise %s", kind.Kind, judge.NoLoss)
+		p, ok := kind.New().(contract.Promising)
+		if promises, counts := ok && slices.Contains(p.Promises(), contract.NoLoss), registry.Measure("lost", kind) != nil; counts && !promises {
+			t.Errorf("%s does not promise %s", kind.Kind, contract.NoLoss)
 		}
 	}
 }
@@ -66,7 +66,7 @@ func TestTheLostOfAUsersKindIsNoPromise(t *testing.T) {
 		Name: "lost", Unit: experiments.Count, Args: []experiments.Arg{{Name: "system", Type: experiments.ArgSystem}},
 	}}
 	registry := scenariotest.Registry(kind)
-	if got := judge.Promises(scenariotest.Decode(t, registry, store).Variants[0], registry); !slices.Equal(got, []string{"linearizable(store)"}) {
+	if got := contract.Promises(scenariotest.Decode(t, registry, store).Variants[0], registry); !slices.Equal(got, []string{"linearizable(store)"}) {
 		t.Errorf("it promises %q", got)
 	}
 }

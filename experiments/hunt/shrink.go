@@ -6,7 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/history"
 )
@@ -93,7 +93,7 @@ func (s *shrinker) tame() bool {
 // writeOut puts what monkeys did in their place.
 func (s *shrinker) writeOut(p *plan) {
 	p.rest = with(p.rest, "faults", nil)
-	if f := s.world.scenario.Fault(judge.FaultIn(s.world.rule.Expression)); f != nil && isMonkey(*f) {
+	if f := s.world.scenario.Fault(contract.FaultIn(s.world.rule.Expression)); f != nil && isMonkey(*f) {
 		p.monkey = f.Name
 	}
 	for _, f := range s.world.faults() {

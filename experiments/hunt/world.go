@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -55,7 +56,7 @@ func runAndJudge(s *experiments.Scenario, seed uint64, stop func() bool, promise
 	for _, x := range s.Expectations {
 		q := x.Expression.Evaluate(w.seen)
 		shown := judge.Examine(x, q)
-		if shown.Broken > 0 && slices.Contains(promised, x.Text) && judge.IsLoss(x.Expression) && w.overwhelmed(x.Expression.Args["system"]) {
+		if shown.Broken > 0 && slices.Contains(promised, x.Text) && contract.IsLoss(x.Expression) && w.overwhelmed(x.Expression.Args["system"]) {
 			shown = judge.Evidence{Inapplicable: 1}
 		}
 		w.reasons = append(w.reasons, q.Reason)
@@ -93,7 +94,7 @@ func (w *world) stuck() bool {
 
 // tooShort tells whether the run ended before its progress could be judged.
 func (w *world) tooShort() bool {
-	if w.broken() || judge.LastHealing(w.seen) == sim.Never {
+	if w.broken() || contract.LastHealing(w.seen) == sim.Never {
 		return false
 	}
 	for i, judged := range w.judged {
@@ -106,7 +107,7 @@ func (w *world) tooShort() bool {
 }
 
 // safety tells whether something happened that must never happen, whatever the load is.
-func (w *world) safety() bool { return w.err != nil || judge.IsNever(w.rule) && !w.stuck() }
+func (w *world) safety() bool { return w.err != nil || contract.IsNever(w.rule) && !w.stuck() }
 
 // work is what the world cost, counted in events. Reading a scenario and building its world costs
 // as much as a thousand of them.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -16,12 +16,12 @@ func connectionMeasures() []*experiments.Measure {
 	caller, callee := experiments.Arg{Name: "caller", Type: experiments.ArgPart}, experiments.Arg{Name: "callee", Type: experiments.ArgSystem}
 	return []*experiments.Measure{
 		{Name: "pool-wait", Args: []experiments.Arg{caller, callee, Percentile, When}, Unit: experiments.Span, Check: checkPool,
-			Evaluate: poolWait, Values: judge.Waited(poolWaits).Values, Summed: poolSum("waits"), Gather: gatherPool("waits", "open waits"),
+			Evaluate: poolWait, Values: fates.Waited(poolWaits).Values, Summed: poolSum("waits"), Gather: gatherPool("waits", "open waits"),
 			Clause:  "the PERCENTILE wait of CALLER for a connection to CALLEE WHEN was VALUE",
 			Label:   "PERCENTILE wait of CALLER for a connection to CALLEE WHEN",
 			Title:   "PERCENTILE wait for a connection",
 			Example: "pool-wait(left, store, p99)",
-			Doc:     "How long attempts waited for a pooled connection, until they got one or gave up. The value is the mean or a percentile, and is undefined without a connection pool. " + judge.WaitedDoc},
+			Doc:     "How long attempts waited for a pooled connection, until they got one or gave up. The value is the mean or a percentile, and is undefined without a connection pool. " + fates.WaitedDoc},
 		{Name: "pool-utilisation", Args: []experiments.Arg{caller, callee, When}, Unit: experiments.Share, Check: checkPool, Evaluate: poolUtilisation, Gather: gatherPool("pools", "busy"),
 			Clause:  "the connection pools from CALLER to CALLEE were VALUE full WHEN",
 			Label:   "utilisation of connection pools from CALLER to CALLEE WHEN",
@@ -90,11 +90,11 @@ func poolWaits(o *experiments.Observation, args experiments.Arguments) (took, ag
 
 func poolWait(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	if !o.Gathered {
-		return judge.Waited(poolWaits).Evaluate(o, args)
+		return fates.Waited(poolWaits).Evaluate(o, args)
 	}
 	all := poolSum("waits")(o, args)
 	q := all.Times(args)
-	q.Open = judge.OpenAmong(poolSum("open waits")(o, args).Count, all.Count, args)
+	q.Open = fates.OpenAmong(poolSum("open waits")(o, args).Count, all.Count, args)
 	return q
 }
 

@@ -2,7 +2,7 @@ package measures
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/workloads/measure"
 )
@@ -10,7 +10,7 @@ import (
 func fulfilment() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "fulfilled", Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Offered: true,
-		Evaluate: fulfilled, Gather: gatherFates, Follow: judge.NewWork,
+		Evaluate: fulfilled, Gather: gatherFates, Follow: fates.NewWork,
 		Clause:  "VALUE of KIND from LOAD were completed (including asynchronous work) WHEN",
 		Label:   "completed KIND from LOAD WHEN",
 		Title:   "completed KIND",
@@ -25,16 +25,16 @@ func fulfilment() *experiments.Measure {
 func fulfilled(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	counts := countFates(o, args)
 	if counts.Untested() {
-		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Obstacle: judge.AllDeclined, Reason: judge.UntestedReason}
+		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Obstacle: fates.AllDeclined, Reason: fates.UntestedReason}
 	}
-	if judge.Untraced(o) {
+	if fates.Untraced(o) {
 		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: "a store may have lost data, and cannot say of which operations"}
 	}
-	return experiments.Quantity{Unit: experiments.Share, Num: counts.Fulfilled(), Den: counts.Judged(), Open: counts[judge.Waiting]}
+	return experiments.Quantity{Unit: experiments.Share, Num: counts.Fulfilled(), Den: counts.Judged(), Open: counts[fates.Waiting]}
 }
 
 // countFates counts the same operations as yield does.
-func countFates(o *experiments.Observation, args experiments.Arguments) (counts judge.Counts) {
+func countFates(o *experiments.Observation, args experiments.Arguments) (counts fates.Counts) {
 	if o.Gathered {
 		for fate := range counts {
 			counts[fate] = withFate(fate).sum(o, args).Count
@@ -45,7 +45,7 @@ func countFates(o *experiments.Observation, args experiments.Arguments) (counts 
 	for _, w := range o.Windows(args["when"]) {
 		for _, load := range args.Loads() {
 			whole := w.Whole(o.Scenario.Load(load).Deadline)
-			for op, fate := range judge.Fates(o, load, measure.Window{From: max(whole.From, measured.From), To: min(whole.To, measured.To)}) {
+			for op, fate := range fates.Fates(o, load, measure.Window{From: max(whole.From, measured.From), To: min(whole.To, measured.To)}) {
 				if isMeant(op) {
 					counts.Add(fate)
 				}
@@ -56,26 +56,26 @@ func countFates(o *experiments.Observation, args experiments.Arguments) (counts 
 }
 
 // ofInvocation is ofKind for operations whose work is followed.
-func ofInvocation(args experiments.Arguments) func(judge.Invocation) bool {
+func ofInvocation(args experiments.Arguments) func(fates.Invocation) bool {
 	isMeant, entry := ofKind(args), new(ask.Entry)
-	return func(op judge.Invocation) bool {
+	return func(op fates.Invocation) bool {
 		entry.Verb, entry.Endpoint = op.Verb, op.Endpoint
 		return isMeant(entry)
 	}
 }
 
-func withFate(fate int) counter { return counter{name: judge.Fate(fate).String() + " work"} }
+func withFate(fate int) counter { return counter{name: fates.Fate(fate).String() + " work"} }
 
 func gatherFates(g *experiments.Gathering, args experiments.Arguments) {
 	isMeant := ofInvocation(args)
 	for _, load := range args.Loads() {
-		var tallies [len(judge.Counts{})]*experiments.Tally
+		var tallies [len(fates.Counts{})]*experiments.Tally
 		isNew := false
 		for fate := range tallies {
 			tallies[fate], isNew = g.Tally(withFate(fate).tally(load, args), false, g.SoFar.Scenario.Load(load).Deadline)
 		}
 		if isNew {
-			judge.HearFates(g, load, func(op judge.Invocation, fate judge.Fate) {
+			fates.HearFates(g, load, func(op fates.Invocation, fate fates.Fate) {
 				if isMeant(op) {
 					tallies[fate].Add(op.At, 1)
 				}

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -43,7 +43,7 @@ func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experi
 		// forward to it those that are meant for another.
 		if hasTransactions(store, parts) {
 			return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided,
-				Reason: errTransactions(store.Name).Error(), Obstacle: judge.OwnRemedy}
+				Reason: errTransactions(store.Name).Error(), Obstacle: fates.OwnRemedy}
 		}
 		judge := rule.Judge
 		if model := store.Kind.Model; model != nil {
@@ -91,7 +91,7 @@ func quantityOf(v *check.Verdict) experiments.Quantity {
 		q.Verdict = experiments.Undecided
 	}
 	if v.HasRemedy {
-		q.Obstacle = judge.OwnRemedy
+		q.Obstacle = fates.OwnRemedy
 	}
 	return q
 }

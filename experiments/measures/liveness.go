@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -56,7 +56,7 @@ func gatherProgress(g *experiments.Gathering, args experiments.Arguments) {
 		experiments.Once(g.SoFar, progressOf(load, args), func(*experiments.Observation) *progress {
 			p := new(progress)
 			g.Follow([]string{load}, func(batch []ask.Entry) {
-				p.see(measure.Window{From: judge.LastHealing(g.SoFar).Add(args.Span("grace")), To: sim.Never}, batch)
+				p.see(measure.Window{From: contract.LastHealing(g.SoFar).Add(args.Span("grace")), To: sim.Never}, batch)
 			})
 			return p
 		})
@@ -65,7 +65,7 @@ func gatherProgress(g *experiments.Gathering, args experiments.Arguments) {
 
 func recovered(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q := experiments.Quantity{Unit: experiments.Judgement, Missing: true}
-	healed := judge.LastHealing(o)
+	healed := contract.LastHealing(o)
 	if healed == sim.Never || o.Ruined() {
 		return q
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -207,7 +207,7 @@ func duration(o *experiments.Observation, args experiments.Arguments) experiment
 		outlasting = max(outlasting, older)
 	}
 	if q.Unknown = q.Missing && outlasting > 0; !q.Missing {
-		q.Open = judge.OpenAmong(outlasting, int64(len(lengths))+outlasting, args)
+		q.Open = fates.OpenAmong(outlasting, int64(len(lengths))+outlasting, args)
 	}
 	return q
 }

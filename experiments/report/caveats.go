@@ -7,6 +7,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -149,13 +151,13 @@ func partial(r *run.Result) caveat.List {
 		for k, m := range v.Metrics {
 			e, of := m.Expression, words.Count(r.Replications, "run")+with(r, v)
 			passes := func(x run.Expectation) bool {
-				silent := !m.Applies() && r.Study && r.HasValue(e) && judge.FaultIn(e) == ""
+				silent := !m.Applies() && r.Study && r.HasValue(e) && contract.FaultIn(e) == ""
 				return x.Metric == k && !x.Not && (x.Status == run.Met || silent)
 			}
 			explained := func(x run.Expectation) bool { return x.Metric == k && x.Why != "" }
 			switch passed := slices.ContainsFunc(v.Expectations, passes); {
-			case m.Computed || m.Runs == r.Replications || judge.IsFulfilled(e) || slices.ContainsFunc(v.Expectations, explained) && !passed:
-			case m.Unknown > 0 && (passed || judge.IsLoss(e) || e.Text == primary):
+			case m.Computed || m.Runs == r.Replications || fates.IsFulfilled(e) || slices.ContainsFunc(v.Expectations, explained) && !passed:
+			case m.Unknown > 0 && (passed || contract.IsLoss(e) || e.Text == primary):
 				return caveat.List{caveat.About(caveat.UnknownInRuns, e.Text, fmt.Sprint(m.Unknown), of)}
 			case passed && e.Unit().Repeats():
 				return caveat.List{caveat.About(caveat.ValueInRuns, e.Text, fmt.Sprint(m.Runs), of)}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 
 	"github.com/jedib0t/go-pretty/v6/text"
@@ -44,7 +44,7 @@ func (a *answer) columns() []column {
 		if leads(c) {
 			return 0
 		}
-		if slices.Contains(beside, c.expression.Text) || hidden && (judge.IsFulfilled(c.expression) || c.expression.Measure.Name == "yield") {
+		if slices.Contains(beside, c.expression.Text) || hidden && (fates.IsFulfilled(c.expression) || c.expression.Measure.Name == "yield") {
 			return 1
 		}
 		return 2

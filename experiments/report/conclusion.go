@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -174,7 +175,7 @@ func (a *answer) meanwhile(primary experiments.Expression) string {
 	if !ok {
 		return ""
 	}
-	return ", and " + plain(m) + " during " + strconv.Quote(judge.FaultIn(m.Expression))
+	return ", and " + plain(m) + " during " + strconv.Quote(contract.FaultIn(m.Expression))
 }
 
 // plural is what the parts of a result are.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/sim/words"
@@ -20,7 +20,7 @@ func shortfall(v *run.Variant, work run.Metric) (yield run.Metric, gap float64) 
 	work.Limits = slices.Concat(work.Limits, yield.Limits) // equal values must get equal digits
 	yield.Limits = work.Limits
 	switch {
-	case !ok || !judge.IsFulfilled(work.Expression) || !work.Applies():
+	case !ok || !fates.IsFulfilled(work.Expression) || !work.Applies():
 		return yield, 0
 	case work.Runs == 0:
 		return yield, yield.Interval.Value
@@ -67,7 +67,7 @@ func fate(work run.Metric, runs int64) string {
 // isRedundant tells whether a measure is only there to find a shortfall, and has found none.
 func (a *answer) isRedundant(e experiments.Expression) bool {
 	load, file := "("+e.Args["load"]+")", a.result.File
-	if e.Text != "yield"+load && (e.Text != "fulfilled"+load || !judge.IsFulfilled(e)) || a.isPrimary(e) ||
+	if e.Text != "yield"+load && (e.Text != "fulfilled"+load || !fates.IsFulfilled(e)) || a.isPrimary(e) ||
 		slices.ContainsFunc(file.Conclusion, func(p experiments.Passage) bool { return p.Measure == e.Text }) {
 		return false
 	}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -27,7 +27,7 @@ func (a *answer) valueless() {
 		for _, m := range r.Variants[i].Metrics {
 			e, asked := m.Expression, slices.ContainsFunc(r.Variants[i].Scenario.Asked, func(e experiments.Expression) bool { return e.Text == m.Expression.Text })
 			switch {
-			case m.Computed, r.HasValue(e) || e.Unit() == experiments.Judgement && !asked, judge.IsFulfilled(e) && !asked:
+			case m.Computed, r.HasValue(e) || e.Unit() == experiments.Judgement && !asked, fates.IsFulfilled(e) && !asked:
 			case isIdle(e) && !isUnknown(r, e):
 				idle = words.Once(idle, e.Args["load"])
 			case !slices.Contains(idle, e.Args["load"]):

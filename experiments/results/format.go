@@ -12,9 +12,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/verdicts/method"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -146,11 +146,11 @@ func methodFromText(m *run.Metric, s *experiments.Scenario) storedMethod {
 func obstacleFromText(q experiments.Quantity) experiments.Obstacle {
 	switch {
 	case q.Reason == "nearly all was declined":
-		return judge.AllDeclined
+		return fates.AllDeclined
 	case q.Reason == "work still waits":
-		return judge.StillWaiting
+		return fates.StillWaiting
 	case isUndecided(q) && strings.Contains(q.Reason, "; "):
-		return judge.OwnRemedy
+		return fates.OwnRemedy
 	}
 	return ""
 }

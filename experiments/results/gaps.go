@@ -9,8 +9,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/run"
 )
 
@@ -108,7 +108,7 @@ func addCaveat(r *run.Run, detail string) error {
 // assumeGaps marks what a run of a format without gaps may not have seen: a loss without a value.
 func (c *columns) assumeGaps(r *run.Run) {
 	for i, m := range c.plan.Points[r.Point].Scenario.Measures {
-		if q := &r.Quantities[i]; q.Missing && judge.IsLoss(m) {
+		if q := &r.Quantities[i]; q.Missing && contract.IsLoss(m) {
 			q.Unknown, q.Reason = true, "an earlier version has stored no value"
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/method"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/experiments/systems"
@@ -53,7 +53,7 @@ func TestRewordedReasonKeepsItsObstacle(t *testing.T) {
 	r, err := run.Execute(p.File, run.Options{Seed: 1})
 	must(t, err)
 	cases := []experiments.Quantity{
-		{Reason: "it was sold out", Obstacle: judge.AllDeclined},
+		{Reason: "it was sold out", Obstacle: fates.AllDeclined},
 		{Reason: "work still waits"}, // these words had a meaning in earlier formats
 	}
 	for i, q := range cases {

@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -106,7 +106,7 @@ func (s *Stored) Differences(i int, now run.Run) (found []Difference) {
 	scenario := s.Plan.Points[kept.Point].Scenario
 	for k, m := range scenario.Measures {
 		was, is := kept.Quantities[k], now.Quantities[k]
-		if s.Manifest.Format < formatGaps && !was.Defined() && judge.IsLoss(m) {
+		if s.Manifest.Format < formatGaps && !was.Defined() && contract.IsLoss(m) {
 			continue // those versions could not see the disks of machines that were down
 		}
 		if cmp.Or(s.Manifest.Tool, tool.Name) != tool.Name || s.Manifest.Format != format {

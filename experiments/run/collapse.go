@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -29,11 +29,11 @@ type Collapse struct {
 }
 
 const (
-	fall       = 1.0 / 3          // by so much a collapsed run is below the best one
-	healthy    = 0.75             // share that the runs which hold must serve meanwhile
-	lastingMin = judge.Parts / 10 // parts of a collapse that lasts to the end
-	passingMin = judge.Parts / 5  // and of one that ends
-	errorsMin  = 4                // gap × √operations; that is over five standard errors
+	fall       = 1.0 / 3             // by so much a collapsed run is below the best one
+	healthy    = 0.75                // share that the runs which hold must serve meanwhile
+	lastingMin = contract.Parts / 10 // parts of a collapse that lasts to the end
+	passingMin = contract.Parts / 5  // and of one that ends
+	errorsMin  = 4                   // gap × √operations; that is over five standard errors
 )
 
 // collapseOf returns the most telling collapse of any load; nil if there is none.
@@ -54,8 +54,8 @@ func collapseOf(s *experiments.Scenario, runs []Run) (found *Collapse) {
 type contrast struct {
 	courses []*Course
 	best    *Course
-	levels  [judge.Parts]float64 // of the best
-	end     int                  // the part from which the load sends nothing
+	levels  [contract.Parts]float64 // of the best
+	end     int                     // the part from which the load sends nothing
 }
 
 func newContrast(runs []Run, load int) *contrast {
@@ -163,7 +163,7 @@ func (x *contrast) describe(s sorted, w experiments.Window) *Collapse {
 	c := &Collapse{Load: x.best.Load, Fulfilled: x.best.Fulfilled, Runs: int64(len(x.courses)), First: sim.Never}
 	var low, high measure.Ratio
 	for _, i := range s.collapsedRuns {
-		began := w.From.Add(time.Duration(s.dips[i].from) * judge.PartLength(w))
+		began := w.From.Add(time.Duration(s.dips[i].from) * contract.PartLength(w))
 		c.Replications, c.First, c.Last = append(c.Replications, int64(i)), min(c.First, began), max(c.Last, began)
 		low = low.Add(x.courses[i].over(s.dips[i]))
 	}
@@ -198,7 +198,7 @@ func (x *contrast) explain(c *Collapse, s sorted, oscillates bool) bool {
 	most := len(s.collapsedRuns)/2 + 1
 	c.Tipping = tipped >= most && !oscillates && 2*s.late <= len(s.held)
 	c.OtherFaults = alike < most && len(s.held) > 0
-	long := len(s.held) > 0 && alike >= most && s.longest.length() >= judge.Parts/2 && c.Low < 0.1
+	long := len(s.held) > 0 && alike >= most && s.longest.length() >= contract.Parts/2 && c.Low < 0.1
 	return c.Tipping || lasting >= most && !oscillates || long
 }
 

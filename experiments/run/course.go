@@ -6,6 +6,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -14,7 +16,7 @@ import (
 type Course struct {
 	Load      string
 	Fulfilled bool // it counts work that was done, instead of answers
-	Parts     [judge.Parts]Part
+	Parts     [contract.Parts]Part
 	Crowded   uint64 // a bit for each part in which a system was overloaded; 0 if no part was bad
 	Faults    uint64 // equal in runs whose faults hit the same machines and roles at the same times; 0: none struck
 }
@@ -34,8 +36,8 @@ func Courses(o *experiments.Observation) (all []Course) {
 			continue
 		}
 		name := l.Load.Name
-		all = append(all, newCourse(o, name, o.Yields(name, judge.Parts)))
-		isWork := func(e experiments.Expression) bool { return judge.IsFulfilled(e) && e.Text == "fulfilled("+name+")" }
+		all = append(all, newCourse(o, name, o.Yields(name, contract.Parts)))
+		isWork := func(e experiments.Expression) bool { return fates.IsFulfilled(e) && e.Text == "fulfilled("+name+")" }
 		if k := slices.IndexFunc(o.Scenario.Measures, isWork); k >= 0 {
 			all = append(all, newCourse(o, name, overTime(o, o.Scenario.Measures[k])))
 			all[len(all)-1].Fulfilled = true
@@ -46,8 +48,8 @@ func Courses(o *experiments.Observation) (all []Course) {
 
 // overTime evaluates a share in the parts for which a long run gathers work that is followed.
 func overTime(o *experiments.Observation, e experiments.Expression) []measure.Ratio {
-	w, shares := o.Scenario.Window, make([]measure.Ratio, judge.Parts)
-	series := experiments.Series{Expression: e, Bucket: judge.PartLength(w)}
+	w, shares := o.Scenario.Window, make([]measure.Ratio, contract.Parts)
+	series := experiments.Series{Expression: e, Bucket: contract.PartLength(w)}
 	for _, s := range series.Evaluate(o) {
 		shares[sim.Time(s.X).Sub(w.From)/series.Bucket] = measure.Ratio{Num: s.Num, Den: s.Den}
 	}
@@ -100,7 +102,7 @@ func (s stretch) length() int { return s.to - s.from }
 
 // over adds up the parts of a stretch, which may reach beyond the run.
 func (c *Course) over(s stretch) (sum measure.Ratio) {
-	for i := max(s.from, 0); i < min(s.to, judge.Parts); i++ {
+	for i := max(s.from, 0); i < min(s.to, contract.Parts); i++ {
 		sum = sum.Add(measure.Ratio{Num: int64(c.Parts[i].Served), Den: int64(c.Parts[i].Offered)})
 	}
 	return sum
@@ -108,7 +110,7 @@ func (c *Course) over(s stretch) (sum measure.Ratio) {
 
 // levels returns the share in each part. One without operations has that of the part before it,
 // because closed clients send nothing while they wait.
-func (c *Course) levels() (all [judge.Parts]float64) {
+func (c *Course) levels() (all [contract.Parts]float64) {
 	level := 1.0
 	for i, p := range c.Parts {
 		if p.Offered > 0 {

@@ -9,6 +9,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/computed"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/stats"
 	"nines/nodes/ask"
 	"nines/sim/words"
@@ -34,7 +36,7 @@ func (m Metric) Waiting() float64 { return float64(m.Open) / max(1, m.cases) }
 func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 || m.Computed }
 
 // Untested tells whether the value is unknown in some runs because nearly all work was declined.
-func (m Metric) Untested() bool { return m.obstacle == judge.AllDeclined }
+func (m Metric) Untested() bool { return m.obstacle == fates.AllDeclined }
 
 // Bounds returns the interval of a number, widened by all that the waiting work and the runs with
 // an unknown value can come to. Such a run weighs as much as an average one.
@@ -63,15 +65,15 @@ func (m Metric) Doubt() string {
 	switch {
 	case m.Computed, m.Unknown+m.Open == 0:
 		return ""
-	case m.Unknown == 0 && judge.IsFulfilled(m.Expression), m.obstacle == judge.StillWaiting:
+	case m.Unknown == 0 && fates.IsFulfilled(m.Expression), m.obstacle == fates.StillWaiting:
 		return "Asynchronous work is still pending when the run ends. To get a verdict, increase measure.drain or set fulfil-within."
 	case m.Unknown == 0:
 		return "Some measured durations are unfinished when the run ends. A longer run or measure.drain may decide it."
 	case m.Untested():
 		return unknown + "Nearly all requests were declined. To get a verdict, add stock or reduce the load."
-	case judge.IsFulfilled(m.Expression):
+	case fates.IsFulfilled(m.Expression):
 		return unknown + "A store may have lost data that cannot be traced to requests. Instead, add an expectation that it loses nothing."
-	case m.obstacle == judge.OwnRemedy:
+	case m.obstacle == fates.OwnRemedy:
 		return words.Capital(m.reason) + "."
 	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
 		return "A longer measure.drain may decide it, or a larger measure.budget if the consistency check hit its search limit."
@@ -100,7 +102,7 @@ func (m Metric) verdict(x experiments.Expectation) Status {
 	switch {
 	case m.Runs == 0:
 		return Undecided
-	case judge.IsNever(x) && m.Interval.Value > 0: // one run refutes it, however wide the interval is
+	case contract.IsNever(x) && m.Interval.Value > 0: // one run refutes it, however wide the interval is
 		return Failed
 	case strings.HasPrefix(x.Relation, "<") && m.Expression.Unit() == experiments.Chance && neverSeen:
 		high = judge.Unseen(m.Runs, Confidence)
@@ -119,7 +121,7 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 		return "The computation gives no estimate here. More runs will not help."
 	case doubt != "":
 		return doubt
-	case m.Runs == 0 && m.Expression.Measure.Offered && judge.FaultIn(m.Expression) != "":
+	case m.Runs == 0 && m.Expression.Measure.Offered && contract.FaultIn(m.Expression) != "":
 		return "No request both began and reached its deadline in that period. Use a longer period or a shorter deadline."
 	case m.Runs == 0:
 		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name

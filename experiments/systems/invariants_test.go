@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -44,7 +44,7 @@ func TestAUsersInvariantsWinAndAreNoPromise(t *testing.T) {
 	for _, kind := range []string{"primary", "quorum"} {
 		registry := systems.Builtin()
 		s := scenariotest.Decode(t, registry, auditedStore, "systems.db.kind="+kind).Variants[0]
-		promised := func() bool { return slices.Contains(judge.Promises(s, registry), "invariants(db)") }
+		promised := func() bool { return slices.Contains(contract.Promises(s, registry), "invariants(db)") }
 		if !promised() {
 			t.Errorf("%s does not promise its invariants", kind)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
@@ -72,15 +72,15 @@ func hasLost(kind *experiments.System) bool {
 
 func TestEveryKindThatKeepsDataHasLost(t *testing.T) {
 	for _, kind := range systems.Builtin().Systems {
-		_, promising := kind.New().(judge.Promising)
+		_, promising := kind.New().(contract.Promising)
 		switch has, excused := hasLost(kind), keepsNothing[kind.Kind] != ""; {
 		case has && excused:
 			t.Errorf("%s has the measure lost: take it out of keepsNothing in experiments/systems/lost_test.go", kind.Kind)
 		case kind.Judgeable() && !promising:
 			t.Errorf("%s keeps values and has no Promises, so users are warned that it hides its losses", kind.Kind)
 		case !has && !excused:
-			t.Errorf("%s has no measure lost, so fulfilled and year assume that it never loses data. Give it judge.LostMeasure and an account "+
-				"that is a judge.Keeper, as in experiments/cli/starter/system/kind/lost.go.txt. "+
+			t.Errorf("%s has no measure lost, so fulfilled and year assume that it never loses data. Give it contract.LostMeasure and an account "+
+				"that is a contract.Keeper, as in experiments/cli/starter/system/kind/lost.go.txt. "+
 				"If it keeps no data, give the reason in keepsNothing in experiments/systems/lost_test.go", kind.Kind)
 		}
 	}
@@ -133,7 +133,7 @@ func TestAWipeLosesWhatWasConfirmedBeforeIt(t *testing.T) {
 				if q.Missing || q.Num == 0 {
 					t.Errorf("%s: lost %d, unknown: %v", fault, q.Num, q.Unknown)
 				}
-				if _, ofWrites := o.Account("db").(judge.Keeper); !ofWrites {
+				if _, ofWrites := o.Account("db").(contract.Keeper); !ofWrites {
 					continue
 				}
 				var want []ask.ID
@@ -232,7 +232,7 @@ measure: {to: 7s}`
 // lostAttempts returns the confirmed attempts that a system has certainly lost. known tells that there
 // are no others. It is false without histories, and for a system whose account is no Keeper.
 func lostAttempts(o *experiments.Observation, system string) (ids []ask.ID, known bool) {
-	l := judge.LossOf(o, system)
+	l := contract.LossOf(o, system)
 	for i := range l.Writes {
 		ids = append(ids, l.Writes[i].ID)
 	}

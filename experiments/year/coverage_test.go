@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/testsupport/focus"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
@@ -72,11 +72,11 @@ func TestCoverageRestsOnTrueCosts(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			s := scenario(t, c.text(c.sample.faults, c.sample.length))
 			focus.Scenarios(t, s)
-			judge.Follow(s)
+			fates.Follow(s)
 			var costs []float64
 			for seed := range c.sample.runs {
 				o, bad := observed(t, s, seed), 0
-				work, followed := o.Follower().(*judge.Work)
+				work, followed := o.Follower().(*fates.Work)
 				for n, e := range o.Load("users").Operations {
 					bad += count(!e.Succeeded() || followed && !work.Of(0, n).Fate.Fulfilled())
 				}

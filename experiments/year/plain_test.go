@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/testsupport/plainrun"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
@@ -21,14 +21,14 @@ func plainRun(t *testing.T, text string, seed uint64, length time.Duration, of y
 	s.Measures, s.Series = nil, nil
 	if of == year.Fulfilled { // the last requests get time for their work
 		s.Window.To = s.Window.To.Add(time.Hour)
-		judge.Follow(s)
+		fates.Follow(s)
 	}
 	badMinutes := func(o *experiments.Observation) stats.Interval {
 		bad, offered := make([]float64, batches), make([]float64, batches)
 		for n, e := range o.Load("users").Operations {
 			if at := time.Duration(e.Invoke) - warmUp; at >= 0 && at < length {
 				batch := at / (length / batches)
-				if offered[batch]++; !e.Succeeded() || of == year.Fulfilled && !o.Follower().(*judge.Work).Of(0, n).Fate.Fulfilled() {
+				if offered[batch]++; !e.Succeeded() || of == year.Fulfilled && !o.Follower().(*fates.Work).Of(0, n).Fate.Fulfilled() {
 					bad[batch] += year.Minutes
 				}
 			}

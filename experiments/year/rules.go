@@ -7,6 +7,7 @@ import (
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/stats"
 	"nines/sim/words"
 )
@@ -91,7 +92,7 @@ func (s *Study) verdictOfTrials(i int, e *estimate.Estimate) Rule {
 	calmSeen := len(e.Lines[0].Samples) >= s.evidence.NeededForRules(e.Lines[0])
 	rule.Final = seen.Broken > 0 && calmSeen || untried == "" && neverShown
 	always := calmSeen && !e.Lines[0].Any(func(calm *estimate.Sample) bool { return calm.Rule(i).Broken == 0 })
-	onceRefutes := judge.IsNever(x) || judge.IsLoss(x.Expression)
+	onceRefutes := contract.IsNever(x) || contract.IsLoss(x.Expression)
 	switch {
 	case rule.Broken > 0 && (onceRefutes || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true

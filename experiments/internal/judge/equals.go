@@ -5,15 +5,9 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 )
-
-// Interchangeable is an Instance with machines that differ in nothing but their place. None of
-// them has data, clients or a duty of its own, and no setting names one.
-type Interchangeable interface {
-	// Interchangeable returns these machines. It must not act on the world.
-	Interchangeable() []nodes.ID
-}
 
 // Equals groups machines of a system so that losing any machine of a group has the same effect. A
 // caller then needs to simulate only one loss per group. Machines share a group only if their kind
@@ -22,7 +16,7 @@ type Interchangeable interface {
 func Equals(w *experiments.World, system string, machines []*nodes.Node) (groups [][]*nodes.Node) {
 	var alike []nodes.ID
 	pinned := slices.ContainsFunc(w.Scenario.Loads, func(l experiments.Load) bool { return l.Pinned && l.Calls == system })
-	if kind, ok := w.System(system).(Interchangeable); ok && !pinned {
+	if kind, ok := w.System(system).(contract.Interchangeable); ok && !pinned {
 		alike = kind.Interchangeable()
 	}
 	// Tenants are the processes on a machine. Their names begin with that of their system.

@@ -2,9 +2,11 @@ package judge
 
 import (
 	"math"
+	"slices"
 
 	"nines/experiments"
 	"nines/experiments/stats"
+	"nines/sim/words"
 )
 
 // This file turns measured values into verdicts. A Quantity is the value of a measure in one run: Num,
@@ -141,24 +143,15 @@ func (e Evidence) unless(doubtful bool) Status {
 	return Met
 }
 
-// IsFulfilled tells whether a measure is the share of fulfilled work, and not a user's own of that name.
-// The built-in one is recognised by Follow, its hook for tracking asynchronous work.
-func IsFulfilled(e experiments.Expression) bool {
-	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
-}
-
-// The obstacles to a verdict for which the output has special advice.
-const (
-	AllDeclined  experiments.Obstacle = "declined" // see UntestedReason
-	StillWaiting experiments.Obstacle = "waiting"  // see WaitingReason
-	OwnRemedy    experiments.Obstacle = "remedy"   // the Reason says what would decide it
-)
-
-// UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
-const UntestedReason = "nearly all was declined"
-
 // NoValue is the Method of an interval whose runs all left the measure unknown.
 const NoValue = "unknown"
 
-// WaitingReason is the Reason of a value that depends on whether waiting work is ever done.
-const WaitingReason = "work still waits"
+// Skipped returns the texts of a scenario's expectations that are not among those judged.
+func Skipped(s *experiments.Scenario, judged ...experiments.Expectation) (texts []string) {
+	for _, x := range s.Expectations {
+		if !slices.ContainsFunc(judged, func(y experiments.Expectation) bool { return y.Text == x.Text }) {
+			texts = words.Once(texts, x.Text)
+		}
+	}
+	return texts
+}

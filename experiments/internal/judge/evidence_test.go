@@ -2,7 +2,6 @@ package judge_test
 
 import (
 	"testing"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
@@ -41,17 +40,6 @@ func TestNeverRulesNeedEvidence(t *testing.T) {
 	} {
 		if got := [2]judge.Status{e.Never(), e.Searched()}; got != want {
 			t.Errorf("%+v: got %v, want %v", e, got, want)
-		}
-	}
-}
-
-func TestWaitingWorkRanksLast(t *testing.T) {
-	times := judge.Waited(func(*experiments.Observation, experiments.Arguments) (took, ages []time.Duration) {
-		return []time.Duration{30, 10, 20}, []time.Duration{100, 5}
-	})
-	for percentile, want := range map[string][2]int64{"p20": {10, 0}, "p60": {30, 0}, "p80": {30, 2}, "p99": {100, 2}, "": {33, 2}} {
-		if q := times.Evaluate(nil, experiments.Arguments{"percentile": percentile}); [2]int64{q.Num, q.Open} != want {
-			t.Errorf("%q: got %d with %d open, want %v", percentile, q.Num, q.Open, want)
 		}
 	}
 }

@@ -6,29 +6,21 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/internal/judge"
 	"nines/experiments/systems"
-	"nines/sim"
 )
 
-func ExampleWork_Of() {
-	file, err := decode.File("jobs.yaml", []byte(`
-systems: {jobs: {kind: queue, calls: {worker: {}}}, worker: {kind: service}}
-load: {users: {calls: jobs, open: 10/s}}
-faults: {death: {kill: worker, at: 0s}}
+func ExampleNeeded() {
+	file, err := decode.File("shop.yaml", []byte(`
+systems:
+  web: {kind: service, calls: {db: {}, ads: {optional: true}}}
+  ads: {kind: service}
+  db: {kind: raft}
+load: {users: {calls: web, open: 10/s}}
 measure: {to: 5s}`), nil, systems.Builtin())
 	if err != nil {
 		panic(err)
 	}
-	s := file.Variants[0]
-	judge.Follow(s)
-	world := s.Build(sim.Options{Seed: 1})
-	defer world.Engine.Close()
-	if err := world.Engine.Run(s.Window.End()); err != nil {
-		panic(err)
-	}
-	first := judge.WorkOf(world).Of(0, 0)
-	fmt.Println("answered:", world.Groups[0].Journal().Entries[0].Outcome)
-	fmt.Println(first.Fate, "in", first.System)
+	needed := judge.Needed(file.Variants[0])
+	fmt.Println("db:", needed["db"], "ads:", needed["ads"])
 	// Output:
-	// answered: ok
-	// waiting in jobs
+	// db: true ads: false
 }

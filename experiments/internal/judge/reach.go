@@ -7,6 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/sim/words"
 )
@@ -14,12 +16,6 @@ import (
 // This file finds the systems that requests can reach, from the scenario alone. A verb is a type of
 // operation, such as read. Policies.Backup names the system that a failed call falls back on. A
 // fallback is adequate unless it discards a write, which has the fate Lost.
-
-// Relying are the options of a system that needs others without calling them for a request, such as a coordinator.
-type Relying interface {
-	// ReliesOn returns the names of these systems.
-	ReliesOn() []string
-}
 
 // Unreached returns a caveat that names the systems which no workload reaches in any variant. Their
 // failures affect no request, so a forgotten call makes a design look safe. Variants without
@@ -55,13 +51,15 @@ func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(
 
 // Needed returns the hard dependencies of the workloads: the systems reached through calls that are
 // not optional and have no adequate fallback.
-func Needed(s *experiments.Scenario) map[string]bool { return reach{skip: isDispensable}.search(s) }
+func Needed(s *experiments.Scenario) map[string]bool {
+	return reach{skip: fates.IsDispensable}.search(s)
+}
 
 // Background returns the systems that are reached only through optional calls for which no caller waits.
 // It leaves out those whose overload would hold up other requests: one that any endpoint of a foreground
 // system calls, which then runs out of threads, and one that runs on a foreground system's own machines.
 func Background(s *experiments.Scenario) map[string]bool {
-	isBackground := func(_ *experiments.Scenario, c Call) bool { return c.Optional && c.Detached }
+	isBackground := func(_ *experiments.Scenario, c fates.Call) bool { return c.Optional && c.Detached }
 	foreground := reach{skip: isBackground, allEndpoints: true}.search(s)
 	systems := reachedIn(s)
 	maps.DeleteFunc(systems, func(name string, _ bool) bool {
@@ -81,7 +79,7 @@ func (r reach) search(s *experiments.Scenario) map[string]bool {
 	r.scenario, r.seen, r.systems = s, map[entrance]bool{}, map[string]bool{}
 	for i := range s.Loads {
 		if l := &s.Loads[i]; sendsRequests(l) {
-			r.follow(callsOf(l))
+			r.follow(fates.CallsOf(l))
 		}
 	}
 	for _, p := range s.Systems {
@@ -112,15 +110,15 @@ type reach struct {
 	seen     map[entrance]bool
 	systems  map[string]bool // that are reached
 
-	skip         func(*experiments.Scenario, Call) bool // the calls not to follow; nil for none
-	allEndpoints bool                                   // of a system count as reached if one is
+	skip         func(*experiments.Scenario, fates.Call) bool // the calls not to follow; nil for none
+	allEndpoints bool                                         // of a system count as reached if one is
 }
 
 // entrance is a node of the search: a system and one of its endpoints. Endpoints are separate
 // nodes, because a store behind an endpoint that nobody calls is not reached.
 type entrance struct{ system, endpoint string }
 
-func (r *reach) follow(calls []Call) {
+func (r *reach) follow(calls []fates.Call) {
 	for _, c := range calls {
 		if r.skip != nil && r.skip(r.scenario, c) {
 			continue
@@ -134,15 +132,6 @@ func (r *reach) follow(calls []Call) {
 	}
 }
 
-// isDispensable reports whether a request can complete without call c.
-func isDispensable(s *experiments.Scenario, c Call) bool {
-	if c.Optional {
-		return true
-	}
-	fallsBack := c.Verb != nil && hasFallback(&c.Policies)
-	return fallsBack && fallbackFate(s, c) != Lost
-}
-
 // visit marks e as reached, and follows its calls as precisely as the system's kind describes them.
 func (r *reach) visit(e entrance) {
 	p := r.scenario.System(e.system)
@@ -154,16 +143,16 @@ func (r *reach) visit(e entrance) {
 		r.visitWhole([]string{e.system})
 	}
 	switch o := p.Options.(type) {
-	case Calling:
+	case fates.Calling:
 		for _, verb := range r.scenario.Verbs(e.system) {
-			r.follow(o.CallsFor(r.scenario, Request{e.system, verb, &ask.Endpoint{Name: e.endpoint}}))
+			r.follow(o.CallsFor(r.scenario, fates.Request{System: e.system, Verb: verb, Endpoint: &ask.Endpoint{Name: e.endpoint}}))
 		}
 	case experiments.Routing:
 		for _, hop := range o.Hops(r.scenario, e.endpoint) {
 			r.visit(entrance{hop.System, hop.Endpoint})
 			r.visit(entrance{hop.Fallback, hop.Endpoint})
 		}
-	case Relying:
+	case contract.Relying:
 		r.visitWhole(append(p.Uses(), o.ReliesOn()...))
 	default:
 		r.visitWhole(p.Uses())

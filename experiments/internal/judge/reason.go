@@ -3,12 +3,14 @@ package judge
 import (
 	"regexp"
 	"strings"
+
+	"nines/experiments/internal/vocabulary/fates"
 )
 
 // displayedReasons maps the stored wording of reasons to that of the manual.
 var displayedReasons = strings.NewReplacer(
-	UntestedReason, "nearly all requests were declined",
-	WaitingReason, "asynchronous work is still pending",
+	fates.UntestedReason, "nearly all requests were declined",
+	fates.WaitingReason, "asynchronous work is still pending",
 	"no fault was left after", "all faults had ended by",
 	"and there was no answer:", "and the request did not succeed:",
 	"report missing", "reply missing",

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -45,11 +46,11 @@ func NewBacklog(from, to sim.Time) *Backlog {
 // BacklogOf returns the backlog of the given workloads, or of all if none is given, from a time
 // until now. The scenario must have been passed to Follow, which turns on the tracking of operations.
 func BacklogOf(w *experiments.World, from sim.Time, loads ...int) *Backlog {
-	b, work := NewBacklog(from, w.Engine.Now()), WorkOf(w)
-	for load := range work.loads {
-		if l := &work.loads[load]; loads == nil || slices.Contains(loads, load) {
-			for n := range l.count {
-				b.Add(l.at(n).At, work.Of(load, n))
+	b, work := NewBacklog(from, w.Engine.Now()), fates.WorkOf(w)
+	for load := range w.Scenario.Loads {
+		if loads == nil || slices.Contains(loads, load) {
+			for n := range work.Count(load) {
+				b.Add(work.Began(load, n), work.Of(load, n))
 			}
 		}
 	}
@@ -58,7 +59,7 @@ func BacklogOf(w *experiments.World, from sim.Time, loads ...int) *Backlog {
 
 // Add counts an operation. Those that began before the span count too. r.At is when it finished, or
 // sim.Never, and r.System is where it is queued.
-func (b *Backlog) Add(began sim.Time, r Result) {
+func (b *Backlog) Add(began sim.Time, r fates.Result) {
 	if began > b.to || r.At <= b.from {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
@@ -16,7 +17,7 @@ import (
 func begun(t *testing.T, parts string, settings ...string) *experiments.World {
 	t.Helper()
 	s := scenariotest.Decode(t, systems.Builtin(), "load: {users: {calls: front, open: 30/s}}\nmeasure: {to: 20m}\nsystems: "+parts, settings...).Variants[0]
-	judge.Follow(s)
+	fates.Follow(s)
 	w := s.Build(sim.Options{Seed: 1})
 	t.Cleanup(func() { w.Engine.Close() })
 	if err := w.Engine.Run(sim.Time(2 * time.Second)); err != nil {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -52,7 +52,7 @@ func Measures() []*experiments.Measure {
 			Doc: "Eventual consistency with a time limit. The check is violated if the replicas of a key still differ when the grace " +
 				"period has passed since both the last fault and the key's last write. A new write can hide an earlier divergence, so use many keys. A " +
 				"run is not checked if it ends less than the grace period after its last fault, or with a machine down."},
-		judge.LostMeasure("writes", "A write is lost if no machine holds either that write or one that supersedes it. Writing the same "+
+		contract.LostMeasure("writes", "A write is lost if no machine holds either that write or one that supersedes it. Writing the same "+
 			"key after the loss does not undo the loss."),
 		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: discarded,
 			Clause:  "the system SYSTEM discarded VALUE acknowledged writes in conflicts",
@@ -120,7 +120,7 @@ func convergenceTimes(o *experiments.Observation, args experiments.Arguments) []
 }
 
 func converges(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	healed, grace := judge.LastHealing(o), args.Span("grace")
+	healed, grace := contract.LastHealing(o), args.Span("grace")
 	if o.End.Sub(healed) <= grace || accountOf(o, args).Partial {
 		return experiments.Quantity{Unit: experiments.Judgement, Missing: true, Unknown: o.End.Sub(healed) > grace}
 	}
@@ -133,14 +133,14 @@ func converges(o *experiments.Observation, args experiments.Arguments) experimen
 	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 }
 
-var _ judge.Keeper = Account{}
+var _ contract.Keeper = Account{}
 
 // Surviving tells the measures what the store has left of a write, as far as Lost and Partial say it.
-func (a Account) Surviving(write *history.Op) judge.Effects {
+func (a Account) Surviving(write *history.Op) contract.Effects {
 	if write.Outcome != ask.OK || a.Lost == nil {
-		return judge.Once(false, true)
+		return contract.Once(false, true)
 	}
-	return judge.Once(!a.Lost(write), a.Partial)
+	return contract.Once(!a.Lost(write), a.Partial)
 }
 
 func discarded(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

@@ -1,8 +1,8 @@
 package hdfs
 
-import "nines/experiments/internal/judge"
+import "nines/experiments/internal/vocabulary/contract"
 
-var _ judge.Promising = (*options)(nil)
+var _ contract.Promising = (*options)(nil)
 
 // Promises says that no confirmed data is lost.
-func (*options) Promises() []string { return []string{judge.NoLoss, "lost-writes(%s) = 0"} }
+func (*options) Promises() []string { return []string{contract.NoLoss, "lost-writes(%s) = 0"} }

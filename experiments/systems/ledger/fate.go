@@ -1,13 +1,14 @@
 package ledger
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
 var (
-	_ judge.Declining = (*options)(nil)
-	_ judge.Stocked   = instance{}
+	_ fates.Declining  = (*options)(nil)
+	_ contract.Stocked = instance{}
 )
 
 // MayDecline tells whether items can be sold out, or a share of the operations gets a no.

@@ -3,7 +3,7 @@ package ledger
 import (
 	"sync"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/ledger"
@@ -16,7 +16,7 @@ type survivingState struct {
 	effects func() map[ask.ID][]ask.ID // by operation: its attempts that took or gave back a unit
 }
 
-func (b instance) survey() judge.Keeper {
+func (b instance) survey() contract.Keeper {
 	entries := b.settings.Books.Entries
 	return survivingState{shared.OfGroup(b.world, b.machines, protocol.Logged), sync.OnceValue(func() map[ask.ID][]ask.ID {
 		all := make(map[ask.ID][]ask.ID)
@@ -30,12 +30,12 @@ func (b instance) survey() judge.Keeper {
 }
 
 // Surviving tells whether the log has an effect of an operation. One without any, such as a no, cannot be lost.
-func (r survivingState) Surviving(write *history.Op) judge.Effects {
+func (r survivingState) Surviving(write *history.Op) contract.Effects {
 	attempts := r.effects()[write.ID.Operation()]
 	surely, possibly := attempts == nil, false
 	for _, id := range attempts {
 		e := r.logs.Has(id)
 		surely, possibly = surely || e.Least > 0, possibly || e.Most > 0
 	}
-	return judge.Once(surely, possibly)
+	return contract.Once(surely, possibly)
 }

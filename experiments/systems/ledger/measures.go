@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
@@ -34,7 +34,7 @@ func measuresOfLedgers() []*experiments.Measure {
 			Title: "oversold items", Example: "oversold(stock)",
 			Doc: "How many units were sold beyond the available stock, summed over all keys at the end of the run. Each operation that succeeded counts " +
 				"as one sale. A sale is excluded if a compensation for its order reached the ledger, unless a saga completed that order anyway."},
-		judge.LostMeasure("writes", "An operation that took or gave back a unit (an item, payment or booking) is lost if it is not in the log at the end of the run. The other measures still count it, because money that was charged stays charged."),
+		contract.LostMeasure("writes", "An operation that took or gave back a unit (an item, payment or booking) is lost if it is not in the log at the end of the run. The other measures still count it, because money that was charged stays charged."),
 		{Name: "held", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: held,
 			Clause: "orders held VALUE units at SYSTEM in the end", Label: "units held at SYSTEM",
 			Title: "units held", Example: "held(pay)",

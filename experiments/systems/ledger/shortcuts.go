@@ -1,13 +1,13 @@
 package ledger
 
-import "nines/experiments/internal/judge"
+import "nines/experiments/internal/vocabulary/contract"
 
-var _ judge.Slow = (*options)(nil)
+var _ contract.Slow = (*options)(nil)
 
 // Shortcuts keep the items from selling out, because a no costs the other systems nothing.
-func (o *options) Shortcuts() []judge.Shortcut {
+func (o *options) Shortcuts() []contract.Shortcut {
 	if o.Stock == nil || *o.Stock == 0 {
 		return nil
 	}
-	return []judge.Shortcut{judge.EndlessStock}
+	return []contract.Shortcut{contract.EndlessStock}
 }

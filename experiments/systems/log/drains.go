@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	protocol "nines/nodes/messaging/log"
 	"nines/sim"
@@ -29,7 +29,7 @@ func drains() *experiments.Measure {
 }
 
 func drained(o *observation, args arguments) quantity {
-	a, healed := accountOf(o, args), judge.LastHealing(o)
+	a, healed := accountOf(o, args), contract.LastHealing(o)
 	q := quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 	if q.Missing = healed == sim.Never || o.Ruined() || len(a.Entries) == 0; q.Missing {
 		return q

@@ -1,15 +1,15 @@
 package log
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/log"
 	"nines/sim"
 )
 
 var (
-	_ judge.Deferring = (*options)(nil)
-	_ judge.Holder    = (*system)(nil)
+	_ fates.Deferring = (*options)(nil)
+	_ fates.Holder    = (*system)(nil)
 )
 
 // Defers tells that each operation leaves a record.
@@ -22,27 +22,27 @@ func (s *system) Jobs() int { return len(s.log.Ledger.Entries) }
 func (s *system) Job(number int) ask.ID { return ask.ID(s.log.Ledger.Entries[number].Value) }
 
 // Fate tells whether all groups have handled a record. A log without a group is the end of its way.
-func (s *system) Fate(number int) judge.Result {
+func (s *system) Fate(number int) fates.Result {
 	e := s.log.Ledger.Entries[number]
 	if len(e.Fates) == 0 && e.Copies == 0 {
-		return judge.Result{Fate: judge.Lost, At: e.Removed}
+		return fates.Result{Fate: fates.Lost, At: e.Removed}
 	}
-	r := judge.Result{Fate: judge.Done, At: e.Appended, Stored: len(e.Fates) == 0}
+	r := fates.Result{Fate: fates.Done, At: e.Appended, Stored: len(e.Fates) == 0}
 	for i := range e.Fates {
 		r = r.And(s.fateInGroup(e, &e.Fates[i]))
 	}
 	return r
 }
 
-func (s *system) fateInGroup(e *protocol.Entry, f *protocol.Fate) judge.Result {
+func (s *system) fateInGroup(e *protocol.Entry, f *protocol.Fate) fates.Result {
 	switch expires := max(e.Committed, e.Appended.Add(s.log.Retention)); {
 	case f.Handled != sim.Never:
-		return judge.Result{Fate: judge.Done, At: f.Handled}
+		return fates.Result{Fate: fates.Done, At: f.Handled}
 	case f.Open > 0:
 	case f.Left != sim.Never || !s.log.Ledger.Waits(e):
-		return judge.Result{Fate: judge.Lost, At: min(f.Left, e.Removed)}
+		return fates.Result{Fate: fates.Lost, At: min(f.Left, e.Removed)}
 	case expires < s.world.Engine.Now(): // there may be no consumer to notice that
-		return judge.Result{Fate: judge.Lost, At: expires}
+		return fates.Result{Fate: fates.Lost, At: expires}
 	}
-	return judge.Waits()
+	return fates.Waits()
 }

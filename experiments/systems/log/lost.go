@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/disk"
@@ -13,17 +13,17 @@ import (
 	"nines/workloads/history"
 )
 
-var _ judge.Keeper = account{}
+var _ contract.Keeper = account{}
 
 // survivingState is what the brokers have left.
 type survivingState struct {
-	leaderless map[*protocol.Entry]judge.Effects // the records of partitions whose latest leader has stopped
+	leaderless map[*protocol.Entry]contract.Effects // the records of partitions whose latest leader has stopped
 	records    func() map[ask.Value][]*protocol.Entry
 }
 
 // survey takes any replica of a partition for its next leader.
 func (s *system) survey(l *protocol.Ledger) survivingState {
-	r := survivingState{make(map[*protocol.Entry]judge.Effects), sync.OnceValue(func() map[ask.Value][]*protocol.Entry {
+	r := survivingState{make(map[*protocol.Entry]contract.Effects), sync.OnceValue(func() map[ask.Value][]*protocol.Entry {
 		all := make(map[ask.Value][]*protocol.Entry, len(l.Entries))
 		for _, e := range l.Entries {
 			all[e.Value] = append(all[e.Value], e)
@@ -52,22 +52,22 @@ func (s *system) survey(l *protocol.Ledger) survivingState {
 func (s *system) surveyBroker(number int64) shared.Replica[*protocol.Entry] {
 	records, health := s.log.Survey(s.world.Cluster.Node(s.log.Brokers[number]))
 	return shared.Replica[*protocol.Entry]{
-		Has:       func(e *protocol.Entry) judge.Effects { return judge.Once(records[e], false) },
+		Has:       func(e *protocol.Entry) contract.Effects { return contract.Once(records[e], false) },
 		Electable: health != disk.Damaged, Damaged: health == disk.Damaged,
 	}
 }
 
 // stored tells whether a record is in its partition.
-func (r survivingState) stored(e *protocol.Entry) judge.Effects {
+func (r survivingState) stored(e *protocol.Entry) contract.Effects {
 	if left, ok := r.leaderless[e]; ok {
 		return left
 	}
-	return judge.Once(e.Copies > 0, false)
+	return contract.Once(e.Copies > 0, false)
 }
 
 // Surviving tells whether a record has reached its groups, or still can. Unlike the measure "lost" it
 // does not miss one that all groups have handled, because its work is done.
-func (r survivingState) Surviving(op *history.Op) judge.Effects {
+func (r survivingState) Surviving(op *history.Op) contract.Effects {
 	surely, possibly := false, false
 	for _, e := range r.records()[op.Arg] {
 		left := r.stored(e)
@@ -77,7 +77,7 @@ func (r survivingState) Surviving(op *history.Op) judge.Effects {
 			surely, possibly = surely || left.Least > 0, possibly || left.Most > 0
 		}
 	}
-	return judge.Once(surely, possibly)
+	return contract.Once(surely, possibly)
 }
 
 func isPassedOver(f protocol.Fate) bool {

@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/nodes/ask"
@@ -96,10 +97,10 @@ func ofGroups() []*experiments.Measure {
 			Clause: "the catch-up time of the GROUP consumers of SYSTEM after fault FAULT was VALUE", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT",
 			Title: "time until consumers catch up", Example: "catch-up(events, outage)",
 			Doc: "The median time from the end of a fault until the consumer lag is zero. If the run ends first, the time is censored: it counts as longer than was observed."},
-		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
+		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: fates.Waited(sojourns).Evaluate, Values: fates.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of a record in SYSTEM until GROUP consumers had handled it WHEN was VALUE", Label: "PERCENTILE time in SYSTEM until GROUP consumers are done WHEN",
 			Title: "PERCENTILE time in the system", Example: "sojourn(events, p99)",
-			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every consumer group has handled the record. " + judge.WaitedDoc +
+			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every consumer group has handled the record. " + fates.WaitedDoc +
 				" Lost records do not count. A record counts in the period in which it was published."},
 	}
 }
@@ -174,7 +175,7 @@ func lost(o *observation, args arguments) quantity {
 			inDoubt = true
 		}
 	}
-	return judge.CountLost(count, inDoubt)
+	return contract.CountLost(count, inDoubt)
 }
 
 // copies counts all attempts of a publication together.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/mistake"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/operations/metrics"
@@ -178,13 +178,13 @@ func probeVerb(s *experiments.Scenario, system string) *ask.Verb {
 
 // probe returns what the alert's probes ask for. It is false if every request would change data
 // behind the system, and the alert does not allow that.
-func (a *alert) probe(s *experiments.Scenario, system string) (judge.Request, bool) {
-	plain := judge.Request{System: system, Verb: probeVerb(s, system)}
-	if a.sideEffects || !judge.Changes(s, plain) {
+func (a *alert) probe(s *experiments.Scenario, system string) (fates.Request, bool) {
+	plain := fates.Request{System: system, Verb: probeVerb(s, system)}
+	if a.sideEffects || !fates.Changes(s, plain) {
 		return plain, true
 	}
 	for _, e := range s.Endpoints(system) {
-		if r := (judge.Request{System: system, Verb: plain.Verb, Endpoint: e}); !judge.Changes(s, r) {
+		if r := (fates.Request{System: system, Verb: plain.Verb, Endpoint: e}); !fates.Changes(s, r) {
 			return r, true
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -18,7 +18,7 @@ type job struct {
 	system  string
 	targets string // machines or balancers; empty: it is a probe, or counts an event
 	event   string
-	probe   judge.Request
+	probe   fates.Request
 }
 
 // jobs returns the alerts as the protocol wants them.
@@ -69,7 +69,7 @@ func (b *instance) job(j job) protocol.Job {
 }
 
 // prober returns a reader that asks a system as a client does, once and without policies.
-func (b *instance) prober(env *nodes.Env, r judge.Request) protocol.Reader {
+func (b *instance) prober(env *nodes.Env, r fates.Request) protocol.Reader {
 	w := b.World
 	client := w.PortFor("", r.System, ask.Policies{}).Dial(env, ask.Habits{Site: w.Cluster.Node(env.ID()).Site()})
 	caller := ask.NewCaller(env, ask.Options{Name: r.System, Client: client})

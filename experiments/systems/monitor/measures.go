@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/sim"
@@ -38,7 +38,7 @@ func measuresOfMonitors() []*experiments.Measure {
 			Doc: "The share of a fault's occurrences for which the person on call was paged. An occurrence counts if a page was unresolved during it, or was sent after it within the alert's worst-case delay. " +
 				"This is the recall of the alerts. It also applies to faults that fail only some requests."},
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
-			Unit: experiments.Count, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: missedOutages,
+			Unit: experiments.Count, Gather: keepLoads, Follow: fates.NewWorkIfHidden, Evaluate: missedOutages,
 			Clause: "monitor SYSTEM did not page for VALUE outages of LOAD", Label: "outages of LOAD without a page",
 			Title: "outages without a page", Example: "missed-outages(prometheus, users)",
 			Doc: "How many outages caused no page, either during the outage or within the alert's worst-case delay after it. " +
@@ -46,14 +46,14 @@ func measuresOfMonitors() []*experiments.Measure {
 				"This is checked for the whole workload, for each endpoint, and for each operation, such as `write`. " +
 				"An outage that is still going on when the run ends counts only if its page is already overdue."},
 		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "minimum number of failed requests that justifies a page"}, alert},
-			Unit: experiments.Count, Gather: keepAllLoads, Follow: judge.NewWorkIfHidden, Evaluate: falseAlarms,
+			Unit: experiments.Count, Gather: keepAllLoads, Follow: fates.NewWorkIfHidden, Evaluate: falseAlarms,
 			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM",
 			Title: "false alarms", Example: "false-alarms(prometheus)",
 			Doc: "How many pages were sent although users were hardly affected. It counts the failed requests of all workloads in the alert's look-back period. " +
 				"A page is a false alarm if fewer requests failed than the argument `k` (by default 10), or if the failed share was below both 1% and half the alert's threshold. " +
 				"For an alert on slow requests, slow requests count as failed."},
 		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
-			Unit: experiments.Judgement, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: pagesInTime,
+			Unit: experiments.Judgement, Gather: keepLoads, Follow: fates.NewWorkIfHidden, Evaluate: pagesInTime,
 			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
 			Doc: "Whether the person on call was paged in time for every outage. " +
 				"Each outage of a workload, or of one of its endpoints, that lasts longer than the argument `within` (by default 5m) must cause a page within that time. " +

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -53,10 +53,10 @@ func outages(o *experiments.Observation, args experiments.Arguments, tau time.Du
 	for _, name := range args.Loads() {
 		ops := sent(o.Load(name).Operations, window.From, window.To)
 		look(ops, name, "failed", outage{})
-		if grace := o.Scenario.Load(name).FulfilWithin; judge.Differs(o.Scenario, name) {
-			look(judge.Entries(o, name, judge.Failed), name, "were not completed", outage{})
-			look(judge.Entries(o, name, judge.Late), name, "were not completed in time", outage{grace: grace})
-			look(judge.Entries(o, name, judge.Waiting), name, "are not completed yet", outage{grace: grace, doubtful: true})
+		if grace := o.Scenario.Load(name).FulfilWithin; fates.Differs(o.Scenario, name) {
+			look(fates.Entries(o, name, fates.Failed), name, "were not completed", outage{})
+			look(fates.Entries(o, name, fates.Late), name, "were not completed in time", outage{grace: grace})
+			look(fates.Entries(o, name, fates.Waiting), name, "are not completed yet", outage{grace: grace, doubtful: true})
 		}
 		all = append(all, ops...)
 	}

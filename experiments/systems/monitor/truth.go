@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	protocol "nines/nodes/operations/monitor"
 	"nines/sim"
@@ -42,21 +42,21 @@ func missedOutages(o *experiments.Observation, args experiments.Arguments) exper
 // unknownIf leaves a count of 0 unknown if it depends on work that still waits.
 func unknownIf(inDoubt bool, q experiments.Quantity) experiments.Quantity {
 	if inDoubt && q.Num == 0 {
-		q.Missing, q.Unknown, q.Reason = true, true, judge.WaitingReason
-		q.Obstacle = judge.StillWaiting
+		q.Missing, q.Unknown, q.Reason = true, true, fates.WaitingReason
+		q.Obstacle = fates.StillWaiting
 	}
 	return q
 }
 
 func keepLoads(g *experiments.Gathering, args experiments.Arguments) {
 	for _, load := range args.Loads() {
-		judge.KeepFates(g, load)
+		fates.KeepFates(g, load)
 	}
 }
 
 func keepAllLoads(g *experiments.Gathering, _ experiments.Arguments) {
 	for _, l := range g.SoFar.Scenario.Loads {
-		judge.KeepFates(g, l.Name)
+		fates.KeepFates(g, l.Name)
 	}
 }
 
@@ -65,7 +65,7 @@ func falseAlarms(o *experiments.Observation, args experiments.Arguments) experim
 	var best, worst [][]ask.Entry
 	inDoubt := false
 	for _, l := range o.Loads {
-		best, worst = append(best, judge.Entries(o, l.Load.Name, judge.Late)), append(worst, judge.Entries(o, l.Load.Name, judge.Waiting))
+		best, worst = append(best, fates.Entries(o, l.Load.Name, fates.Late)), append(worst, fates.Entries(o, l.Load.Name, fates.Waiting))
 	}
 	for _, a := range alertsOf(o, args) {
 		for _, at := range a.pages {
@@ -106,8 +106,8 @@ func pagesInTime(o *experiments.Observation, args experiments.Arguments) experim
 			continue
 		}
 		if out.doubtful {
-			q.Verdict, q.Reason = experiments.Undecided, judge.WaitingReason
-			q.Obstacle = judge.StillWaiting
+			q.Verdict, q.Reason = experiments.Undecided, fates.WaitingReason
+			q.Obstacle = fates.StillWaiting
 			continue
 		}
 		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(out.grace+within))

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/convergence"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
@@ -93,7 +93,7 @@ type account struct {
 	up           []string // primaries at the end of the run
 	copies       copies
 	deduplicates bool
-	kept         func(key uint64, v protocol.Version, confirmed bool) judge.Effects // if the last writer wins
+	kept         func(key uint64, v protocol.Version, confirmed bool) contract.Effects // if the last writer wins
 }
 
 // Account returns the account.

@@ -1,16 +1,17 @@
 package multi
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	protocol "nines/nodes/replication/multi"
 	"nines/sim"
 )
 
 var (
-	_ judge.DecliningByResult = (*options)(nil)
-	_ judge.Slow              = (*options)(nil)
-	_ judge.Stocked           = (*built)(nil)
+	_ fates.DecliningByResult = (*options)(nil)
+	_ contract.Slow           = (*options)(nil)
+	_ contract.Stocked        = (*built)(nil)
 )
 
 // MayDecline tells whether items can be sold out.
@@ -22,11 +23,11 @@ func (o *options) Declines(v *ask.Verb, result ask.Value) bool {
 }
 
 // Shortcuts keeps a long run from selling out.
-func (o *options) Shortcuts() []judge.Shortcut {
+func (o *options) Shortcuts() []contract.Shortcut {
 	if !o.MayDecline() {
 		return nil
 	}
-	return []judge.Shortcut{judge.EndlessStock}
+	return []contract.Shortcut{contract.EndlessStock}
 }
 
 type sale struct {

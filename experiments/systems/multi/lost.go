@@ -3,7 +3,7 @@ package multi
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/disk"
@@ -57,26 +57,26 @@ func (b *built) watchVersions() {
 }
 
 // Surviving tells what the store has left of an update.
-func (a *account) Surviving(op *history.Op) judge.Effects {
+func (a *account) Surviving(op *history.Op) contract.Effects {
 	u, confirmed := a.attempts[op.ID], op.Outcome == ask.OK
 	var match func(*replica) bool
 	switch {
 	case soldOut(op):
-		return judge.Once(true, true) // there is nothing to lose
+		return contract.Once(true, true) // there is nothing to lose
 	case a.data.Counts() && confirmed:
 		match = func(r *replica) bool { return r.counted[op.ID.Operation()] }
 	case u == nil: // another attempt of a deduplicated operation may have been counted
-		return judge.Once(false, a.deduplicates)
+		return contract.Once(false, a.deduplicates)
 	case a.data == protocol.LWW:
 		left := a.kept(op.Key, u.version, confirmed)
 		left.Place = int64(u.version.Time)
 		return left
 	case op.Verb == protocol.Remove && confirmed && !a.copies.anywhere(op.Key, u.wouldRemove):
-		return judge.Once(true, true) // peers do not store a remove that changes nothing
+		return contract.Once(true, true) // peers do not store a remove that changes nothing
 	default:
 		match = func(r *replica) bool { return r.Updates.Has(u.id) }
 	}
-	return judge.Once(a.copies.anywhere(op.Key, match), a.copies.damaged)
+	return contract.Once(a.copies.anywhere(op.Key, match), a.copies.damaged)
 }
 
 // wouldRemove tells whether a copy has a tag that an update has seen.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/experiments/systems/raft"
@@ -69,7 +69,7 @@ func kindMeasures() []*experiments.Measure {
 				"a log slot. A member applies only chosen values. A ballot proposes at most one value for a slot. A new leader learns all chosen " +
 				"values. A value counts as chosen once a phase 2 quorum (`accept-quorum`) has had it on disk in the same ballot, even if no member knows that yet."
 		case "lost":
-			m.Doc = judge.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
+			m.Doc = contract.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
 		case "terms":
 			m.Counts, m.Clause, m.Label = "rounds", "the ballots of SYSTEM went through VALUE rounds", "rounds of ballots in SYSTEM"
 			m.Title = "rounds of ballots"

@@ -3,7 +3,7 @@ package paxos
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
@@ -13,7 +13,7 @@ import (
 )
 
 // Surviving tells what the group has left of a write.
-func (a account) Surviving(write *history.Op) judge.Effects { return a.logs.Has(write.ID) }
+func (a account) Surviving(write *history.Op) contract.Effects { return a.logs.Has(write.ID) }
 
 // logs returns what the next leader may find. If no prepare-quorum is up, members have to come back. Then
 // it finds most by asking all, and least by asking those that have lost their disks and those that know least.
@@ -45,7 +45,7 @@ func (g group) logs() shared.Replicas[ask.ID] {
 }
 
 // found returns the log of a leader that asks some members.
-func (g group) found(asked consensus.Set) func(ask.ID) judge.Effects {
+func (g group) found(asked consensus.Set) func(ask.ID) contract.Effects {
 	var ids []ask.ID
 	for _, value := range g.cores.Observer.Kept(asked) {
 		ids = append(ids, host.Identity(value))

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	protocol "nines/nodes/replication/primary"
 )
 
@@ -23,7 +23,7 @@ func (o *options) withoutLag(s *experiments.Scenario) string {
 	isOwn := func(rule experiments.Expectation) bool { return rule.Expression.Args["system"] == s.NameOf(o) }
 	hasRate := func(f experiments.Fault) bool { return f.Life != nil }
 	sendsAtOnce := o.Ack == protocol.AckNone && o.Machines() > 1 && o.lag.Mean() == 0
-	if !sendsAtOnce || !slices.ContainsFunc(judge.LossRules(s), isOwn) || !slices.ContainsFunc(s.Faults, hasRate) {
+	if !sendsAtOnce || !slices.ContainsFunc(contract.LossRules(s), isOwn) || !slices.ContainsFunc(s.Faults, hasRate) {
 		return ""
 	}
 	return "its replication is asynchronous but has no lag, so a crash loses fewer writes here than in a real system. Set lag, such as 100ms."

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/param"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"
@@ -74,10 +74,10 @@ type missedWrites struct {
 	length uint64 // of its log, when it last ran
 }
 
-var _ judge.Replicating = (*store)(nil)
+var _ contract.Replicating = (*store)(nil)
 
 // AssumeTraffic charges the writes of omitted requests to the backups that are away.
-func (s *store) AssumeTraffic(t judge.Traffic) {
+func (s *store) AssumeTraffic(t contract.Traffic) {
 	if s.options.LagLimit == nil || !s.led() || !s.recordsPosition(s.promoted) {
 		return
 	}

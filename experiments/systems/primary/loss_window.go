@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/sim"
 	"nines/workloads/history"
@@ -91,7 +91,7 @@ type losses struct {
 
 func lossesOf(o *experiments.Observation, system string) losses {
 	return experiments.Once(o, "lost branches of "+system, func(whole *experiments.Observation) (l losses) {
-		left, lost := accountOf(whole, system), judge.LossOf(whole, system).Writes
+		left, lost := accountOf(whole, system), contract.LossOf(whole, system).Writes
 		l.branches, l.leftOut = left.lostBranches(lost), left.leftOutByRestores(lost)
 		dateForks(l.branches, whole, system)
 		for i := range l.branches {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/disk"
@@ -12,19 +12,19 @@ import (
 	"nines/workloads/history"
 )
 
-var _ judge.Keeper = account{}
+var _ contract.Keeper = account{}
 
 func lostWrites() *experiments.Measure {
-	m := judge.LostMeasure("writes", "A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. If no primary can be elected, it is lost if no machine has it.")
+	m := contract.LostMeasure("writes", "A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. If no primary can be elected, it is lost if no machine has it.")
 	m.Evaluate = func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-		l := judge.LossOf(o, args["system"])
-		return judge.CountLost(int64(len(l.Writes)), l.InDoubt || accountOf(o, args["system"]).damaged) // data from before the run is missing too
+		l := contract.LossOf(o, args["system"])
+		return contract.CountLost(int64(len(l.Writes)), l.InDoubt || accountOf(o, args["system"]).damaged) // data from before the run is missing too
 	}
 	return m
 }
 
 // Surviving tells what the store has left of a write.
-func (a account) Surviving(write *history.Op) judge.Effects { return a.logs.Has(write) }
+func (a account) Surviving(write *history.Op) contract.Effects { return a.logs.Has(write) }
 
 // survey returns the logs of all members. An archive or a delayed replica may have more than these.
 func (s *store) survey() shared.Replicas[*history.Op] {
@@ -43,7 +43,7 @@ func (s *store) survey() shared.Replicas[*history.Op] {
 		all[i].Electable = !all[i].Damaged && s.options.Elects(voters, s.voters)
 	}
 	copied := s.hasCopy()
-	return append(all, shared.Replica[*history.Op]{Has: func(*history.Op) judge.Effects { return judge.Once(false, copied) }})
+	return append(all, shared.Replica[*history.Op]{Has: func(*history.Op) contract.Effects { return contract.Once(false, copied) }})
 }
 
 // hasCopy tells whether an archive or a delayed replica may have anything.
@@ -53,16 +53,16 @@ func (s *store) hasCopy() bool {
 
 // writesOf returns what finds a write at a member. After a deletion or a restore, being in the log is
 // neither enough nor needed.
-func (s *store) writesOf(m *protocol.Member) func(*history.Op) judge.Effects {
+func (s *store) writesOf(m *protocol.Member) func(*history.Op) contract.Effects {
 	logged := shared.InLog(m.Writes(), s.options.Deduplicate)
 	if !s.exposed {
-		return func(op *history.Op) judge.Effects { return logged(op.ID) }
+		return func(op *history.Op) contract.Effects { return logged(op.ID) }
 	}
 	parts, _ := m.Holds()
-	return func(op *history.Op) judge.Effects {
+	return func(op *history.Op) contract.Effects {
 		if e := logged(op.ID); e.Most > 0 && holds(parts, op) {
 			return e
 		}
-		return judge.Once(holds(parts, op), false)
+		return contract.Once(holds(parts, op), false)
 	}
 }

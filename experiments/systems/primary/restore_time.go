@@ -3,11 +3,11 @@ package primary
 import (
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim/dist"
 )
 
-var _ judge.Recovering = (*options)(nil)
+var _ contract.Recovering = (*options)(nil)
 
 // RestoreTime returns the mean time until people begin a restore, and the time that it takes.
 func (c *copies) RestoreTime() time.Duration {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 	"nines/nodes/disk"
 	"nines/nodes/operations/backup"
@@ -181,7 +181,7 @@ func (s *store) accountForDamage(left *account, best *protocol.Member) {
 
 // isStranded tells whether the restore waits for copies that will never be within reach.
 func (s *store) isStranded() bool {
-	if s.operator == nil || s.operator.Awaited() == nil || !judge.IsForGood(s.World) {
+	if s.operator == nil || s.operator.Awaited() == nil || !contract.IsForGood(s.World) {
 		return false
 	}
 	return !slices.ContainsFunc(s.operator.Awaited(), func(source nodes.ID) bool {

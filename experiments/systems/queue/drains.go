@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/queue"
@@ -28,7 +28,7 @@ func drains() *experiments.Measure {
 }
 
 func drained(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), judge.LastHealing(o)
+	a, healed := accountOf(o, args), contract.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided}
 	hasWork := len(a.Entries) > 0 && (a.pushes || a.Polled)
 	if q.Missing = healed == sim.Never || o.Ruined() || !hasWork; q.Missing {

@@ -2,7 +2,7 @@ package queue
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/disk"
@@ -12,12 +12,12 @@ import (
 )
 
 var (
-	_ judge.Keeper     = account{}
-	_ judge.Delivering = account{}
+	_ contract.Keeper     = account{}
+	_ contract.Delivering = account{}
 )
 
 func lost() *experiments.Measure {
-	m := judge.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. "+
+	m := contract.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. "+
 		"For a replicated queue, the leader's state is used.")
 	m.Clause, m.Label, m.Example = "queue SYSTEM lost VALUE acknowledged messages", "acknowledged messages that SYSTEM lost", "lost(jobs)"
 	m.Title = "acknowledged messages lost"
@@ -34,10 +34,10 @@ func (b built) survey() shared.Replicas[ask.ID] {
 }
 
 // Surviving tells whether a message was handled, or still can be.
-func (a account) Surviving(op *history.Op) judge.Effects {
+func (a account) Surviving(op *history.Op) contract.Effects {
 	switch e := a.Entry(op.Arg); {
 	case op.Verb != protocol.Publish, e != nil && e.Handled != sim.Never, a.held[op.Arg]:
-		return judge.Once(true, true)
+		return contract.Once(true, true)
 	default:
 		return a.disks.Has(ask.ID(op.Arg))
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/queue"
@@ -38,14 +38,14 @@ func measuresOfQueues() []*experiments.Measure {
 			Title:   "backlog",
 			Example: "backlog(jobs)",
 			Doc:     "The time-averaged number of messages that are queued or being processed by a worker. Dead letters do not count."},
-		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
+		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: fates.Waited(sojourns).Evaluate, Values: fates.Waited(sojourns).Values,
 			Clause:  "the PERCENTILE time of a message in SYSTEM WHEN was VALUE",
 			Label:   "PERCENTILE time of a message in SYSTEM WHEN",
 			Title:   "PERCENTILE time in the system",
 			Example: "sojourn(jobs, p99)",
 			Doc: "How long messages were in the queue: the mean, or a percentile. " +
 				"The time runs from when the queue acknowledges a message to its publisher until the queue learns that a worker has handled it. " +
-				judge.WaitedDoc + " Lost messages and dead letters do not count. A message counts in the period in which it was published."},
+				fates.WaitedDoc + " Lost messages and dead letters do not count. A message counts in the period in which it was published."},
 		{Name: "reordered", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: reordered,
 			Clause:  "in SYSTEM, VALUE messages were handled after a newer one with the same key WHEN",
 			Label:   "messages of SYSTEM handled out of order WHEN",

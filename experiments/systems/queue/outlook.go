@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	protocol "nines/nodes/messaging/queue"
 	"nines/sim"
 )
 
-var _ judge.Retaining = (*options)(nil)
+var _ contract.Retaining = (*options)(nil)
 
 // retention returns 0 if messages stay. A queue without any consumer is the end of their way.
 func (o *options) retention() time.Duration {
@@ -21,13 +21,13 @@ func (o *options) retention() time.Duration {
 }
 
 // Retention returns at which age messages are deleted.
-func (o *options) Retention() judge.Retention {
-	return judge.Retention{Age: cmp.Or(o.retention(), experiments.Endless), Besides: o.limited()}
+func (o *options) Retention() contract.Retention {
+	return contract.Retention{Age: cmp.Or(o.retention(), experiments.Endless), Besides: o.limited()}
 }
 
-var _ judge.Prefetching = built{}
+var _ contract.Prefetching = built{}
 
-// CriticalBacklog implements judge.Prefetching. The workers may have to do all prefetched jobs one after another.
+// CriticalBacklog implements contract.Prefetching. The workers may have to do all prefetched jobs one after another.
 func (b built) CriticalBacklog(takes time.Duration) int64 {
 	o := b.options
 	if len(o.calls) == 0 || o.AtMostOnce || takes <= o.Visibility/time.Duration(o.Prefetch) {

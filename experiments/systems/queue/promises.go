@@ -1,8 +1,8 @@
 package queue
 
-import "nines/experiments/internal/judge"
+import "nines/experiments/internal/vocabulary/contract"
 
-var _ judge.Promising = (*options)(nil)
+var _ contract.Promising = (*options)(nil)
 
 // Promises says that no confirmed data is lost.
-func (*options) Promises() []string { return []string{judge.NoLoss} }
+func (*options) Promises() []string { return []string{contract.NoLoss} }

@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/experiments/systems/convergence"
 	"nines/experiments/systems/internal/shared"
@@ -48,7 +48,7 @@ type account struct {
 	convergence.Account
 	zombies int64
 	writes  writes
-	kept    func(key uint64, e protocol.Entry, confirmed bool) judge.Effects
+	kept    func(key uint64, e protocol.Entry, confirmed bool) contract.Effects
 
 	invariants experiments.Quantity
 }
@@ -199,7 +199,7 @@ func (b *built) survey() (has func(uint64, protocol.Entry) bool, damaged bool) {
 }
 
 // Surviving tells what the store has left of a write.
-func (a account) Surviving(write *history.Op) (left judge.Effects) {
+func (a account) Surviving(write *history.Op) (left contract.Effects) {
 	if e := a.writes.entry(write); e.Value != ask.Nil {
 		left = a.kept(e.Key, e, write.Outcome == ask.OK || a.writes.acknowledged[e.Value])
 		left.Place = int64(e.Time)

@@ -2,7 +2,7 @@ package raft
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -196,10 +196,10 @@ func (g *Group) Dated(a Account) Account {
 
 func (a Account) consensus() Account { return a }
 
-var _ judge.Keeper = Account{}
+var _ contract.Keeper = Account{}
 
 // Surviving tells the measures what the group has left of a write.
-func (a Account) Surviving(write *history.Op) judge.Effects { return a.logs.Has(write.ID) }
+func (a Account) Surviving(write *history.Op) contract.Effects { return a.logs.Has(write.ID) }
 
 // Account returns an Account.
 func (g *Group) Account() any {
@@ -207,7 +207,7 @@ func (g *Group) Account() any {
 	if g.options.OwnFormat { // only the kind can read its disks
 		a.logs = shared.Replicas[ask.ID]{{Has: shared.InLog[ask.ID](nil, 0), Damaged: true}}
 	} else if remembers := g.options.Deduplicate; g.World.Scenario.KeepsHistories() {
-		a.logs = shared.OfLogs(host.Survey(g.World.Cluster, g.All, &g.options), func(l *host.Log) func(ask.ID) judge.Effects {
+		a.logs = shared.OfLogs(host.Survey(g.World.Cluster, g.All, &g.options), func(l *host.Log) func(ask.ID) contract.Effects {
 			ids := make([]ask.ID, 0, len(l.Entries))
 			for id := range l.Commands {
 				ids = append(ids, id)

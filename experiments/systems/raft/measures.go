@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 )
 
@@ -19,7 +19,7 @@ func Measures() []*experiments.Measure {
 			Doc: "Whether the safety properties of Raft held, checked at every state change of every member. A term has at most one " +
 				"leader. Logs that share an entry are identical up to that entry. A leader has all entries that were committed in earlier terms. The " +
 				"committed part of the log only grows."},
-		judge.LostMeasure("writes", "A write is lost if it is in neither the leader's log nor its snapshot at the end of the run. If "+
+		contract.LostMeasure("writes", "A write is lost if it is in neither the leader's log nor its snapshot at the end of the run. If "+
 			"there is no leader, a write is lost if no member has it."),
 		{Name: "leaderless", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: leaderless, Values: vacancies,
 			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN",

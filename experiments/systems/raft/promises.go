@@ -1,8 +1,8 @@
 package raft
 
-import "nines/experiments/internal/judge"
+import "nines/experiments/internal/vocabulary/contract"
 
-var _ judge.Promising = (*Options)(nil)
+var _ contract.Promising = (*Options)(nil)
 
 // Promises says that no confirmed data is lost.
-func (*Options) Promises() []string { return []string{judge.NoLoss} }
+func (*Options) Promises() []string { return []string{contract.NoLoss} }

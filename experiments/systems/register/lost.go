@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -54,10 +54,10 @@ func (b *instance) Stamped(value uint64, v protocol.Version) {
 // account is what a run leaves for the measure of losses.
 type account struct {
 	versions func() map[ask.Value][]protocol.Version // a request that arrives twice has two
-	kept     func(key uint64, v protocol.Version, confirmed bool) judge.Effects
+	kept     func(key uint64, v protocol.Version, confirmed bool) contract.Effects
 }
 
-var _ judge.Keeper = account{}
+var _ contract.Keeper = account{}
 
 // Account returns what the replicas have left.
 func (b *instance) Account() any {
@@ -72,10 +72,10 @@ func (b *instance) Account() any {
 }
 
 // Surviving tells what the register has left of a write.
-func (a account) Surviving(write *history.Op) (left judge.Effects) {
+func (a account) Surviving(write *history.Op) (left contract.Effects) {
 	for _, v := range a.versions()[write.Arg] {
 		if e := a.kept(write.Key, v, write.Outcome == ask.OK); e.Most > 0 {
-			left = judge.Effects{Least: max(left.Least, e.Least), Most: 1, Place: max(left.Place, v.Counter)}
+			left = contract.Effects{Least: max(left.Least, e.Least), Most: 1, Place: max(left.Place, v.Counter)}
 		}
 	}
 	return left

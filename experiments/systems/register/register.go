@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/disk"
@@ -32,7 +32,7 @@ func Kind() *experiments.System {
 			{Product: "Dynamo, Cassandra", Text: "Both have hinted handoff and anti-entropy. The kind `register` has neither, so a " +
 				"replica that missed a write gets it only by read repair. To model them, use the kind `quorum`."},
 		},
-		Measures: []*experiments.Measure{judge.LostMeasure("writes", "A write is lost if no machine holds either that write or one that "+
+		Measures: []*experiments.Measure{contract.LostMeasure("writes", "A write is lost if no machine holds either that write or one that "+
 			"supersedes it. Writing the same key after the loss does not undo the loss.")},
 		Files: files,
 		New:   func() experiments.Options { return new(options) },

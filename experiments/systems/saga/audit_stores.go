@@ -3,14 +3,15 @@ package saga
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	protocol "nines/nodes/transactions/saga"
 )
 
 // stored judges a call of a completed order, which must be in effect once at each destination.
 func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f finding) {
 	for _, d := range a.destinations[c] {
-		ended := func(s judge.Shortfall) bool { return s.System == d.systems[0] && s.Fate != judge.Waiting }
+		ended := func(s fates.Shortfall) bool { return s.System == d.systems[0] && s.Fate != fates.Waiting }
 		d.detached = d.detached && !slices.ContainsFunc(a.shortfalls(o, c), ended)
 		t, store := a.trace(o, c, d), d.systems[0]
 		underWay := sending || t.busy || d.detached
@@ -128,7 +129,7 @@ func (a *auditor) unmatched(do, undo trace, fate string) finding {
 
 // balance judges an undo that adds, as a refund does. It needs one effect for each of the step, in any order.
 func balance(do, undo trace, fate, store string) finding {
-	done, undone := greater(do.repeats, lesser(do.all, judge.Once(true, true))), undo.repeats
+	done, undone := greater(do.repeats, lesser(do.all, contract.Once(true, true))), undo.repeats
 	switch {
 	case done.Least > undone.Most:
 		return found(!do.busy, true, "%s, but its step took effect more often than its undo at %q", fate, store)

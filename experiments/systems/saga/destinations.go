@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/sim/words"
@@ -20,13 +20,13 @@ type destination struct {
 
 // destinations returns the stores that a request changes, other than by optional calls. A queue
 // or a log is one if it changes nothing behind it. path has the requests that lead to this one.
-func destinations(s *experiments.Scenario, r judge.Request, path ...judge.Request) (all []destination) {
+func destinations(s *experiments.Scenario, r fates.Request, path ...fates.Request) (all []destination) {
 	if r.Verb == nil || slices.Contains(path, r) {
 		return nil
 	}
 	calls, path := onward(s, r), append(path, r)
-	_, passesOn := s.System(r.System).Options.(judge.Deferring)
-	isLast := passesOn && !slices.ContainsFunc(calls, func(c judge.Call) bool { return judge.Changes(s, c.Request) })
+	_, passesOn := s.System(r.System).Options.(fates.Deferring)
+	isLast := passesOn && !slices.ContainsFunc(calls, func(c fates.Call) bool { return fates.Changes(s, c.Request) })
 	keepsIt := isStore(s, r.System) || isLast && hasStore(s, r.System)
 	if r.Verb.Mutates && keepsIt {
 		return []destination{{systems: []string{r.System}}}
@@ -38,11 +38,11 @@ func destinations(s *experiments.Scenario, r judge.Request, path ...judge.Reques
 		var spares []string
 		probabilistic := !isAlwaysCalled(s, r, c.System)
 		if backup := c.Policies.Backup; backup != "" {
-			standIn := judge.Request{System: backup, Verb: s.StandIn(backup, c.Verb), Endpoint: c.Endpoint}
+			standIn := fates.Request{System: backup, Verb: s.StandIn(backup, c.Verb), Endpoint: c.Endpoint}
 			for _, d := range destinations(s, standIn, path...) {
 				spares = append(spares, d.systems...)
 			}
-			probabilistic = probabilistic || spares == nil && judge.Changes(s, standIn) // a ledger stands in
+			probabilistic = probabilistic || spares == nil && fates.Changes(s, standIn) // a ledger stands in
 		}
 		for _, d := range destinations(s, c.Request, path...) {
 			for _, spare := range spares {
@@ -55,13 +55,13 @@ func destinations(s *experiments.Scenario, r judge.Request, path ...judge.Reques
 }
 
 // onward returns the calls that a system makes for a request, sooner or later.
-func onward(s *experiments.Scenario, r judge.Request) (all []judge.Call) {
+func onward(s *experiments.Scenario, r fates.Request) (all []fates.Call) {
 	add := func(system, asked string, detached bool) {
 		verb, endpoint, _ := resolve(s, system, asked) // it was checked
-		all = append(all, judge.Call{Request: judge.Request{System: system, Verb: cmp.Or(verb, s.UsualVerb(system)), Endpoint: endpoint}, Detached: detached})
+		all = append(all, fates.Call{Request: fates.Request{System: system, Verb: cmp.Or(verb, s.UsualVerb(system)), Endpoint: endpoint}, Detached: detached})
 	}
 	switch o := s.System(r.System).Options.(type) {
-	case judge.Calling:
+	case fates.Calling:
 		return o.CallsFor(s, r)
 	case *options:
 		for _, next := range o.Relays("") {
@@ -69,7 +69,7 @@ func onward(s *experiments.Scenario, r judge.Request) (all []judge.Call) {
 		}
 	case experiments.Passing:
 		for _, r.System = range o.Passes() {
-			all = append(all, judge.Call{Request: r})
+			all = append(all, fates.Call{Request: r})
 		}
 	case experiments.Ordering:
 		if r.Verb.Name == "publish" {
@@ -83,7 +83,7 @@ func onward(s *experiments.Scenario, r judge.Request) (all []judge.Call) {
 }
 
 // isAlwaysCalled tells whether each such request leads to a call of a system.
-func isAlwaysCalled(s *experiments.Scenario, r judge.Request, callee string) bool {
+func isAlwaysCalled(s *experiments.Scenario, r fates.Request, callee string) bool {
 	relaying, ok := s.System(r.System).Options.(shared.Relaying)
 	endpoint := cmp.Or(r.Endpoint, new(ask.Endpoint))
 	return !ok || slices.ContainsFunc(relaying.Relays(endpoint.Name), func(next shared.Relay) bool { return next.System == callee })
@@ -92,7 +92,7 @@ func isAlwaysCalled(s *experiments.Scenario, r judge.Request, callee string) boo
 // isStore tells whether a system is the last to keep what it is asked to write, and is no ledger.
 func isStore(s *experiments.Scenario, system string) bool {
 	keeps := func(name string) bool { return s.System(name).Kind.Verbs != nil }
-	_, passesOn := s.System(system).Options.(judge.Deferring)
+	_, passesOn := s.System(system).Options.(fates.Deferring)
 	return keeps(system) && !isLedger(s, system) && !(passesOn && slices.ContainsFunc(behind(s, system), keeps))
 }
 

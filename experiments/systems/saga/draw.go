@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/saga"
 	"nines/nodes/view"
@@ -91,9 +91,9 @@ func (b *instance) Draw(d *view.Drawing) {
 func (b *instance) messageCell(o *protocol.Order, c *protocol.Call, forgotten bool) view.Cell {
 	fate, last := b.fateOfCall(o, c, b.Outbox).Fate, progressOf(o, c).last
 	switch answered := last != nil && last.What == protocol.Answered; {
-	case fate == judge.Done:
+	case fate == fates.Done:
 		return view.Cell{Look: view.Solid, Says: "message delivered"}
-	case fate == judge.Lost || forgotten || answered && !b.Outbox:
+	case fate == fates.Lost || forgotten || answered && !b.Outbox:
 		return view.Cell{Look: view.Bad, Says: "message given up"}
 	case b.Outbox:
 		return view.Cell{Look: view.Active, Says: "kept in the outbox"}

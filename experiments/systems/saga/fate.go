@@ -1,15 +1,15 @@
 package saga
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/saga"
 	"nines/sim"
 )
 
 var (
-	_ judge.Deferring = (*options)(nil)
-	_ judge.Holder    = (*instance)(nil)
+	_ fates.Deferring = (*options)(nil)
+	_ fates.Holder    = (*instance)(nil)
 )
 
 // Defers tells that each operation leaves an order. Even if its answer waits for the steps, it
@@ -23,16 +23,16 @@ func (b *instance) Jobs() int { return len(b.Journal.Orders) }
 func (b *instance) Job(number int) ask.ID { return b.Journal.Orders[number].ID }
 
 // Fate tells whether an order is completed, committed and published.
-func (b *instance) Fate(number int) judge.Result {
+func (b *instance) Fate(number int) fates.Result {
 	o := b.Journal.Orders[number]
-	r, last := judge.Waits(), o.Events[len(o.Events)-1].At
+	r, last := fates.Waits(), o.Events[len(o.Events)-1].At
 	switch {
 	case o.Declined:
-		return judge.Result{Fate: judge.Declined, At: givenUp(o)}
+		return fates.Result{Fate: fates.Declined, At: givenUp(o)}
 	case o.Phase == protocol.Undoing || o.Phase == protocol.Undone:
-		return judge.Result{Fate: judge.Failed, At: givenUp(o)}
+		return fates.Result{Fate: fates.Failed, At: givenUp(o)}
 	case o.Phase == protocol.Completed:
-		r = judge.Result{Fate: judge.Done, At: o.Ended}
+		r = fates.Result{Fate: fates.Done, At: o.Ended}
 		for _, c := range b.Publish {
 			r = r.And(b.fateOfCall(o, c, b.Outbox))
 		}
@@ -40,8 +40,8 @@ func (b *instance) Fate(number int) judge.Result {
 			r = r.And(b.fateOfCall(o, b.Steps[i].Commit, true))
 		}
 	}
-	if r.Fate == judge.Waiting && b.forgets()(o.ID) {
-		return judge.Result{Fate: judge.Lost, At: last}
+	if r.Fate == fates.Waiting && b.forgets()(o.ID) {
+		return fates.Result{Fate: fates.Lost, At: last}
 	}
 	return r
 }
@@ -59,14 +59,14 @@ func givenUp(o *protocol.Order) sim.Time {
 
 // fateOfCall is about a call that follows the completion of an order. One that is not repeated
 // has only its time limit, even if a crash keeps it from being made.
-func (b *instance) fateOfCall(o *protocol.Order, c *protocol.Call, repeated bool) judge.Result {
+func (b *instance) fateOfCall(o *protocol.Order, c *protocol.Call, repeated bool) fates.Result {
 	for i := len(o.Events) - 1; i >= 0; i-- {
 		if e := &o.Events[i]; e.Call == c && e.Outcome == ask.OK {
-			return judge.Result{Fate: judge.Done, At: e.At}
+			return fates.Result{Fate: fates.Done, At: e.At}
 		}
 	}
 	if over := o.Ended.Add(c.Limit); !repeated && b.world.Engine.Now() > over {
-		return judge.Result{Fate: judge.Lost, At: over, System: b.targets[c].system}
+		return fates.Result{Fate: fates.Lost, At: over, System: b.targets[c].system}
 	}
-	return judge.Waits()
+	return fates.Waits()
 }

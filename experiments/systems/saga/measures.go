@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
@@ -21,7 +22,7 @@ func measuresOfSagas() []*experiments.Measure {
 	system, timed := []experiments.Arg{measures.System}, []experiments.Arg{measures.System, measures.When}
 	spans := []experiments.Arg{measures.System, measures.Percentile, measures.When}
 	return []*experiments.Measure{
-		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
+		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: fates.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
 			Doc: "Checks that every order of a saga is either fully applied or fully undone at the end of the run. Optional calls are ignored.\n\n" +
 				"A completed order must hold exactly one unit (an item, payment or booking) at each ledger (a system that tracks such units) that its steps and messages reach. Any other order must hold none. " +
@@ -38,15 +39,15 @@ func measuresOfSagas() []*experiments.Measure {
 				"timeouts and backoff allow, or stays unfinished for twenty times that long. " +
 				"Any other unfinished order makes the result undecided: raise `measure.drain`, the time simulated after the last request. A run in which " +
 				"a fault never ends is not evaluated. `nines hunt` applies this check to every saga."},
-		judge.LostMeasure("orders", "An order is lost if it was not declined and is missing from the orchestrator's log at "+
+		contract.LostMeasure("orders", "An order is lost if it was not declined and is missing from the orchestrator's log at "+
 			"the end of the run. An orchestrator without a log (`durable: false`) loses only its unfinished orders."),
-		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck, Follow: judge.NewWork,
+		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck, Follow: fates.NewWork,
 			Clause: "the run left VALUE orders half done in SYSTEM WHEN", Label: "stuck orders in SYSTEM WHEN",
 			Title: "stuck orders", Example: "stuck(orders)",
 			Doc: "How many orders are left partially applied at the end of the run. Such an order is unfinished, or completed with an " +
 				"effect missing, or failed with an effect that was not undone. Set `measure.drain`, the time simulated after the last request, to give orders time to finish. " +
 				"An order is counted in the period in which it began."},
-		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate, Follow: judge.NewWork,
+		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate, Follow: fates.NewWork,
 			Clause: "VALUE of the orders in SYSTEM WHEN were left half done", Label: "stuck orders in SYSTEM WHEN",
 			Title: "share of stuck orders", Example: "stuck-rate(orders)",
 			Doc: "The share of orders that are left partially applied at the end of the run. See `stuck`."},
@@ -63,15 +64,15 @@ func measuresOfSagas() []*experiments.Measure {
 			Clause: "an order in SYSTEM WHEN needed VALUE compensations on average", Label: "compensations per order in SYSTEM WHEN",
 			Title: "compensations per order", Example: "compensations(orders)",
 			Doc: "The mean number of steps per order that were compensated, or aborted in two-phase commit. Retries of the same compensation count once."},
-		{Name: "sojourn", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
+		{Name: "sojourn", Args: spans, Unit: experiments.Span, Evaluate: fates.Waited(sojourns).Evaluate, Values: fates.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of an order in SYSTEM WHEN was VALUE", Label: "PERCENTILE time of an order in SYSTEM WHEN",
 			Title: "PERCENTILE time in the system", Example: "sojourn(orders, p99)",
-			Doc: "How long orders took until they were completed or undone: the mean, or a percentile. " + judge.WaitedDoc},
-		{Name: "intermediate", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(intermediates).Evaluate, Values: judge.Waited(intermediates).Values,
+			Doc: "How long orders took until they were completed or undone: the mean, or a percentile. " + fates.WaitedDoc},
+		{Name: "intermediate", Args: spans, Unit: experiments.Span, Evaluate: fates.Waited(intermediates).Evaluate, Values: fates.Waited(intermediates).Values,
 			Clause: "the PERCENTILE time for which an order in SYSTEM WHEN was half done was VALUE", Label: "PERCENTILE time half done in SYSTEM WHEN",
 			Title: "PERCENTILE time half done", Example: "intermediate(orders, p99)",
 			Doc: "How long an order's partial effects were visible to others: from the success of its first step " +
-				"until the order was completed or undone. Orders whose first step did not succeed are excluded. " + judge.WaitedDoc},
+				"until the order was completed or undone. Orders whose first step did not succeed are excluded. " + fates.WaitedDoc},
 	}
 }
 
@@ -88,7 +89,7 @@ func allOrNothing(o *experiments.Observation, args experiments.Arguments) experi
 	} else if i = slices.IndexFunc(all, func(f finding) bool { return f.text != "" }); i >= 0 {
 		q.Verdict = experiments.Undecided
 		if all[i].hasRemedy {
-			q.Obstacle = judge.OwnRemedy
+			q.Obstacle = fates.OwnRemedy
 		}
 	} else {
 		return q
@@ -98,7 +99,7 @@ func allOrNothing(o *experiments.Observation, args experiments.Arguments) experi
 }
 
 func ends(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), judge.LastHealing(o)
+	a, healed := accountOf(o, args), contract.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds, Missing: healed == sim.Never || len(a.Journal.Orders) == 0}
 	tried, delivered := a.relayed()
 	for _, order := range a.Journal.Orders {

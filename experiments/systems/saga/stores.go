@@ -6,7 +6,8 @@ import (
 	"sort"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/nodes/replication/multi"
 	protocol "nines/nodes/transactions/saga"
@@ -16,7 +17,7 @@ import (
 
 // attempt is a write that a store was asked for, with what is left of it.
 type attempt struct {
-	judge.Effects
+	contract.Effects
 	id           ask.ID
 	system       string
 	key          uint64
@@ -45,7 +46,7 @@ func (t *attempt) meets(u attempt) bool {
 func (a *auditor) followToStores(o *experiments.Observation) {
 	a.destinations, a.attempts = make(map[*protocol.Call][]destination), make(map[string][]attempt)
 	for c, to := range a.targets {
-		a.destinations[c] = destinations(o.Scenario, judge.Request{System: to.system, Verb: c.Verb, Endpoint: c.Endpoint})
+		a.destinations[c] = destinations(o.Scenario, fates.Request{System: to.system, Verb: c.Verb, Endpoint: c.Endpoint})
 		for _, d := range a.destinations[c] {
 			for _, system := range d.systems {
 				if _, read := a.attempts[system]; !read {
@@ -58,7 +59,7 @@ func (a *auditor) followToStores(o *experiments.Observation) {
 
 // attemptsAt returns the writes of a store in the order of their operations.
 func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []attempt) {
-	keeper, ok := o.Account(system).(judge.Keeper)
+	keeper, ok := o.Account(system).(contract.Keeper)
 	if !ok {
 		keeper = answers{trusted: !a.wiped[system] && !reportsLoss(o, system)}
 	}
@@ -70,7 +71,7 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 				continue
 			}
 			t := attempt{id: op.ID, system: system, key: op.Key, unverified: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
-			t.optional = judge.IsOptional(o, op.ID, callers)
+			t.optional = fates.IsOptional(o, op.ID, callers)
 			if !t.declined {
 				t.Effects = keeper.Surviving(op)
 			}
@@ -78,7 +79,7 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 			case op.Outcome == ask.OK:
 				t.done = op.Return
 			case op.Return > o.End && t.Most == 0: // it is still under way
-				t.Effects = judge.Effects{Most: 1}
+				t.Effects = contract.Effects{Most: 1}
 			case op.Verb == ask.CompareAndSet: // a log also has those that found another value
 				t.Least = 0
 			}
@@ -94,8 +95,8 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 // answers stand in for the account of a store that does not tell what it has left.
 type answers struct{ trusted bool }
 
-func (a answers) Surviving(write *history.Op) judge.Effects {
-	return judge.Once(a.trusted && write.Outcome == ask.OK, true)
+func (a answers) Surviving(write *history.Op) contract.Effects {
+	return contract.Once(a.trusted && write.Outcome == ask.OK, true)
 }
 
 // reportsLoss tells whether a system has a measure "lost" that is not 0.
@@ -112,10 +113,10 @@ func reportsLoss(o *experiments.Observation, system string) bool {
 // trace is what one call of an order has left at a destination. A call may lead to several operations.
 type trace struct {
 	attempts []attempt
-	all      judge.Effects // of the operation with most
-	kept     judge.Effects // of the confirmed one with fewest; of any, if none was confirmed
-	repeats  judge.Effects // of the one with most, among those that add
-	added    int           // how many needed operations that add may have taken effect
+	all      contract.Effects // of the operation with most
+	kept     contract.Effects // of the confirmed one with fewest; of any, if none was confirmed
+	repeats  contract.Effects // of the one with most, among those that add
+	added    int              // how many needed operations that add may have taken effect
 
 	confirmed, declined bool // by the store
 	busy                bool // more may be on its way
@@ -131,8 +132,8 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 		t.attempts, t.busy = append(t.attempts, all[find(first):find(first+ask.ID(a.targets[c].ways))]...), t.busy || a.unsettled[system]
 	}
 	slices.SortStableFunc(t.attempts, func(t, u attempt) int { return cmp.Compare(t.id.Operation(), u.id.Operation()) })
-	t.kept = judge.Once(true, true)
-	var sum judge.Effects
+	t.kept = contract.Once(true, true)
+	var sum contract.Effects
 	confirmed := false
 	for i, one := range t.attempts {
 		if i == 0 || one.id != t.attempts[i-1].id || one.unverified { // a Keeper tells of all requests of an attempt together
@@ -156,16 +157,16 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 		if confirmed {
 			t.kept, t.confirmed = lesser(t.kept, sum), true
 		}
-		sum, confirmed = judge.Effects{}, false
+		sum, confirmed = contract.Effects{}, false
 	}
 	t.kept = lesser(t.kept, t.all)
 	return t
 }
 
-func greater(e, f judge.Effects) judge.Effects {
-	return judge.Effects{Least: max(e.Least, f.Least), Most: max(e.Most, f.Most)}
+func greater(e, f contract.Effects) contract.Effects {
+	return contract.Effects{Least: max(e.Least, f.Least), Most: max(e.Most, f.Most)}
 }
 
-func lesser(e, f judge.Effects) judge.Effects {
-	return judge.Effects{Least: min(e.Least, f.Least), Most: min(e.Most, f.Most)}
+func lesser(e, f contract.Effects) contract.Effects {
+	return contract.Effects{Least: min(e.Least, f.Least), Most: min(e.Most, f.Most)}
 }

@@ -25,7 +25,7 @@ func (f *farm) longestEjection() time.Duration {
 	return max(e.For, cmp.Or(e.Longest, growsTo*e.For))
 }
 
-// Ejectors implements judge.Ejecting.
+// Ejectors implements contract.Ejecting.
 func (f *farm) Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger, left float64) {
 	visits := f.ledger.Visits[int64(len(f.ledger.Visits))-f.visitsSince(since):]
 	perSecond := float64(len(visits)) / seconds

@@ -1,11 +1,11 @@
 package service
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 )
 
-var _ judge.Interchangeable = (*farm)(nil)
+var _ contract.Interchangeable = (*farm)(nil)
 
 // Interchangeable returns the machines, unless a hash or lasting connections give each of them its own clients.
 func (f *farm) Interchangeable() []nodes.ID {

@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 )
 
-var _ judge.Calling = (*options)(nil)
+var _ fates.Calling = (*options)(nil)
 
 // CallsFor returns the calls that a request may lead to.
-func (o *options) CallsFor(s *experiments.Scenario, r judge.Request) (all []judge.Call) {
+func (o *options) CallsFor(s *experiments.Scenario, r fates.Request) (all []fates.Call) {
 	route := o.route("")
 	if r.Endpoint != nil {
 		route = o.route(r.Endpoint.Name)
@@ -33,7 +33,7 @@ func (o *options) CallsFor(s *experiments.Scenario, r judge.Request) (all []judg
 		} else {
 			next.Verb = s.Forwarded(next.System, r.Verb)
 		}
-		all = append(all, judge.Call{Request: next, Policies: c.Settings(), Optional: c.optional, Detached: c.detached})
+		all = append(all, fates.Call{Request: next, Policies: c.Settings(), Optional: c.optional, Detached: c.detached})
 	}
 	return all
 }

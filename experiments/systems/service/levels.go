@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/dist"
 )
 
 var (
 	_ experiments.Leveled = (*farm)(nil)
-	_ judge.Autoscaled    = (*farm)(nil)
+	_ contract.Autoscaled = (*farm)(nil)
 )
 
 // Levels returns the threads, and the permits and connections that a call may hold beyond the deadline.
@@ -110,7 +110,7 @@ func (f *farm) threadUtilisation(since sim.Time, deadline time.Duration) float64
 	return float64(held) / max(1, float64(now.Sub(since))*float64(f.options.Threads)*float64(len(machines)))
 }
 
-// Autoscales implements judge.Autoscaled.
+// Autoscales implements contract.Autoscaled.
 func (f *farm) Autoscales() bool { return f.options.autoscale != nil }
 
 // FewestPods returns the minimum of the autoscaler; 0 without one.
@@ -121,8 +121,8 @@ func (f *farm) FewestPods() int64 {
 	return max(1, f.options.autoscale.Min)
 }
 
-// SuspendScaling implements judge.Autoscaled.
+// SuspendScaling implements contract.Autoscaled.
 func (f *farm) SuspendScaling() { f.cluster.Controller.SuspendScaling() }
 
-// AssumeWork implements judge.Autoscaled.
+// AssumeWork implements contract.Autoscaled.
 func (f *farm) AssumeWork(machines float64) { f.cluster.Controller.AssumeWork(machines) }

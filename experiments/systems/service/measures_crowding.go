@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes/service"
 	"nines/sim"
 )
@@ -14,13 +14,13 @@ import (
 type crowding struct {
 	from, to sim.Time
 	length   time.Duration
-	excess   [judge.Parts]int64
+	excess   [contract.Parts]int64
 }
 
 func crowdingOf(o *experiments.Observation, system string) *crowding {
 	return experiments.Once(o, "crowding of "+system, func(whole *experiments.Observation) *crowding {
 		w := whole.Scenario.Window
-		return &crowding{from: w.From, to: w.To, length: judge.PartLength(w)}
+		return &crowding{from: w.From, to: w.To, length: contract.PartLength(w)}
 	})
 }
 
@@ -35,7 +35,7 @@ func (c *crowding) see(v *service.Visit) {
 	}
 }
 
-// Crowded implements judge.Crowder. A run has either gathered the counts or kept the visits.
+// Crowded implements contract.Crowder. A run has either gathered the counts or kept the visits.
 func (a *account) Crowded(o *experiments.Observation, system string) (parts uint64) {
 	c := *crowdingOf(o, system)
 	for i := range a.visits {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/nodes/service"
 	"nines/sim"
@@ -73,6 +73,6 @@ func (t visitTimes) values(o *experiments.Observation, args experiments.Argument
 func (t visitTimes) evaluate(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q := measures.Either(t.values, t.all.sum)(o, args)
 	all, open := t.count(o, args)
-	q.Open = judge.OpenAmong(open, all, args)
+	q.Open = fates.OpenAmong(open, all, args)
 	return q
 }

@@ -5,21 +5,21 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 )
 
-var _ judge.Slow = (*options)(nil)
+var _ contract.Slow = (*options)(nil)
 
 // Shortcuts use up a quota, and start all pods that an autoscaler may add.
-func (o *options) Shortcuts() (all []judge.Shortcut) {
+func (o *options) Shortcuts() (all []contract.Shortcut) {
 	const burst = 100 // evens out chance, and is soon gone
 	if r := o.rateLimit; r != nil && r.Size() > burst && r.Memory() > 2*time.Second {
 		value := "{burst: %d}"
 		if r.Window > 0 {
 			value = "{algorithm: token-bucket, window: ~, burst: %d}"
 		}
-		all = append(all, judge.Shortcut{
-			Key: "rate-limit", Value: fmt.Sprintf(value, burst), Effect: judge.Harms,
+		all = append(all, contract.Shortcut{
+			Key: "rate-limit", Value: fmt.Sprintf(value, burst), Effect: contract.Harms,
 			Says: "the burst quota of %q is used up, so only its sustained rate is allowed",
 		})
 	}
@@ -34,8 +34,8 @@ func (o *options) Shortcuts() (all []judge.Shortcut) {
 		if o.Replicas[0].Name == "" { // the scenario has no sites
 			value = fmt.Sprint(a.Max)
 		}
-		all = append(all, judge.Shortcut{
-			Key: "machines", Value: value, Effect: judge.Helps,
+		all = append(all, contract.Shortcut{
+			Key: "machines", Value: value, Effect: contract.Helps,
 			Says: "service %q begins with all the pods that its autoscaler allows",
 		})
 	}

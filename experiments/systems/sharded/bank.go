@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/workloads/history"
 )
@@ -49,7 +49,7 @@ func bank(o *experiments.Observation, args experiments.Arguments) experiments.Qu
 	// checkBank does not know the transactions that a service forwards, but that are meant for another store.
 	if slices.ContainsFunc(h, func(op history.Op) bool { return op.Verb == ask.Transact }) {
 		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided,
-			Reason: errOtherTransactions(args["system"]).Error(), Obstacle: judge.OwnRemedy}
+			Reason: errOtherTransactions(args["system"]).Error(), Obstacle: fates.OwnRemedy}
 	}
 	b := balances{account: accountOf(o, args), amounts: make(map[entry]int64), after: make(map[entry]int64), spent: make(map[entry]*history.Op)}
 	for i := range h {

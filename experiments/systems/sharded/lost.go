@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
@@ -13,7 +13,7 @@ import (
 )
 
 func lost() *experiments.Measure {
-	return judge.LostMeasure("writes", "A write or transaction is lost if one of its shards does not have it at the end of the "+
+	return contract.LostMeasure("writes", "A write or transaction is lost if one of its shards does not have it at the end of the "+
 		"run. If a shard has only prepared the transaction, it is lost if the coordinator has lost the commit decision.")
 }
 
@@ -23,7 +23,7 @@ type survivingState struct {
 	writes func() map[ask.ID][]protocol.Write // by attempt, if they came to a commit
 }
 
-var _ judge.Keeper = account{}
+var _ contract.Keeper = account{}
 
 func (s *store) survey() (r survivingState) {
 	writes := s.Ledger.Writes
@@ -32,17 +32,17 @@ func (s *store) survey() (r survivingState) {
 	}
 	var decisions []shared.Replicas[protocol.Write]
 	for _, group := range s.Coordinators {
-		decisions = append(decisions, shared.OfLogs(host.Survey(s.world.Cluster, group, nil), func(l *host.Log) func(protocol.Write) judge.Effects {
+		decisions = append(decisions, shared.OfLogs(host.Survey(s.world.Cluster, group, nil), func(l *host.Log) func(protocol.Write) contract.Effects {
 			commits := protocol.ReadCoordinator(l)
-			return func(w protocol.Write) judge.Effects { return judge.Once(commits(w), false) }
+			return func(w protocol.Write) contract.Effects { return contract.Once(commits(w), false) }
 		}))
 	}
 	for _, group := range s.Shards {
-		r.shards = append(r.shards, shared.OfLogs(host.Survey(s.world.Cluster, group, nil), func(l *host.Log) func(protocol.Write) judge.Effects {
+		r.shards = append(r.shards, shared.OfLogs(host.Survey(s.world.Cluster, group, nil), func(l *host.Log) func(protocol.Write) contract.Effects {
 			has := protocol.ReadShard(l)
-			return func(w protocol.Write) judge.Effects {
+			return func(w protocol.Write) contract.Effects {
 				if committed, prepared := has(w); committed || !prepared {
-					return judge.Once(committed, false)
+					return contract.Once(committed, false)
 				}
 				return decisions[w.Coordinator()].Has(w)
 			}
@@ -62,22 +62,22 @@ func (s *store) survey() (r survivingState) {
 
 // Surviving counts the transactions of an attempt that are left at all of their shards. A request
 // that arrives twice runs twice, with two stamps.
-func (r survivingState) Surviving(op *history.Op) (left judge.Effects) {
+func (r survivingState) Surviving(op *history.Op) (left contract.Effects) {
 	writes := r.writes()[op.ID]
 	if writes == nil {
-		return judge.Once(op.Outcome == ask.OK, false) // one that only read has nothing to lose
+		return contract.Once(op.Outcome == ask.OK, false) // one that only read has nothing to lose
 	}
-	partial := make(map[int64]judge.Effects, 1)
+	partial := make(map[int64]contract.Effects, 1)
 	for _, w := range writes {
 		e := r.shards[w.Shard].Has(w)
 		if others, ok := partial[w.Stamp()]; ok {
-			e = judge.Effects{Least: min(e.Least, others.Least), Most: min(e.Most, others.Most)}
+			e = contract.Effects{Least: min(e.Least, others.Least), Most: min(e.Most, others.Most)}
 		}
 		partial[w.Stamp()] = e
 	}
 	for stamp, e := range partial {
 		if e.Most > 0 {
-			left = judge.Effects{Least: left.Least + e.Least, Most: left.Most + e.Most, Place: max(left.Place, stamp)}
+			left = contract.Effects{Least: left.Least + e.Least, Most: left.Most + e.Most, Place: max(left.Place, stamp)}
 		}
 	}
 	return left

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/schedule"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/sharded"
@@ -79,7 +79,7 @@ func ofCommits() []*experiments.Measure {
 	doubt := times("in-doubt", "time in doubt", lengths(doubts),
 		"How long transactions were in doubt in two-phase commit: the mean, or a percentile (p100 is the longest). A transaction is in doubt from the "+
 			"moment a shard votes yes until that shard learns the outcome. Meanwhile the shard can neither commit nor abort it, and keeps its locks. "+
-			judge.WaitedDoc)
+			fates.WaitedDoc)
 	return []*experiments.Measure{
 		doubt,
 		times("commit-time", "time to decide a two-phase commit", lengths(func(a account) []protocol.Spell { return a.Ledger.Decisions }),
@@ -106,7 +106,7 @@ func ofCommits() []*experiments.Measure {
 	}
 }
 
-func times(name, noun string, values judge.Waited, doc string) *experiments.Measure {
+func times(name, noun string, values fates.Waited, doc string) *experiments.Measure {
 	return &experiments.Measure{
 		Name: name, Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: values.Evaluate, Values: values.Values,
 		Clause: "the PERCENTILE " + noun + " in SYSTEM WHEN was VALUE", Label: "PERCENTILE " + noun + " in SYSTEM WHEN", Title: "PERCENTILE " + noun, Example: name + "(db, p99)", Doc: doc,
@@ -115,7 +115,7 @@ func times(name, noun string, values judge.Waited, doc string) *experiments.Meas
 
 // lengths returns those of the spells that reach into the measured part of a run.
 // The spells that matter during a fault have begun just before it.
-func lengths(of func(account) []protocol.Spell) judge.Waited {
+func lengths(of func(account) []protocol.Spell) fates.Waited {
 	return func(o *observation, args arguments) (took, ages []time.Duration) {
 		windows := o.Measured(args)
 		for _, s := range of(accountOf(o, args)) {

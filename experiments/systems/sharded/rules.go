@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -77,7 +78,7 @@ func judgeHistory(o *experiments.Observation, args experiments.Arguments, rule c
 	verdict := [...]experiments.Verdict{check.NoViolation: experiments.Holds, check.Violated: experiments.Violated, check.Undecided: experiments.Undecided}[v.Status]
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: verdict, Reason: v.Reason.String(), Witness: v.Witness}
 	if v.HasRemedy {
-		q.Obstacle = judge.OwnRemedy
+		q.Obstacle = fates.OwnRemedy
 	}
 	return q
 }
@@ -97,7 +98,7 @@ func atomic(o *experiments.Observation, args experiments.Arguments) experiments.
 }
 
 func resolves(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), judge.LastHealing(o)
+	a, healed := accountOf(o, args), contract.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds, Missing: healed == sim.Never}
 	for _, d := range a.Ledger.Doubts {
 		if d.To != sim.Never || q.Missing {

@@ -2,7 +2,7 @@ package tickets
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 	"nines/nodes/ask"
 	protocol "nines/nodes/coordination/tickets"
@@ -22,7 +22,7 @@ type instance struct {
 // used again after a loss, so the end alone does not show it.
 type account []reading
 
-var _ judge.Keeper = account{}
+var _ contract.Keeper = account{}
 
 type reading struct {
 	at      sim.Time
@@ -60,14 +60,14 @@ func (b *instance) Account() any {
 }
 
 // Surviving tells whether the keeper has always known of a ticket.
-func (a account) Surviving(take *history.Op) judge.Effects {
+func (a account) Surviving(take *history.Op) contract.Effects {
 	sure := take.Outcome == ask.OK
 	for _, r := range a {
 		if r.at >= take.Return && r.highest < take.Result {
 			if sure = false; !r.damaged {
-				return judge.Effects{}
+				return contract.Effects{}
 			}
 		}
 	}
-	return judge.Once(sure, true)
+	return contract.Once(sure, true)
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/nodes"
@@ -38,7 +38,7 @@ func Kind() *experiments.System {
 			Title:   "tickets handed out a second time",
 			Example: "duplicates(office)",
 			Doc:     "How many clients got a ticket that another client already had.",
-		}, judge.LostMeasure("tickets", "A ticket is lost if the disk of the lock server (`keeper`) no longer records that it was issued.")},
+		}, contract.LostMeasure("tickets", "A ticket is lost if the disk of the lock server (`keeper`) no longer records that it was issued.")},
 		Exceptions: []experiments.Exception{
 			{Law: experiments.Health, Case: "over regions", Reason: "The keeper (the lock server) does not queue lock requests: it rejects a clerk (a ticket server) while " +
 				"another clerk holds the lock. A distant clerk holds the lock for a whole round trip, so requests are rejected even under light load."},

@@ -6,7 +6,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 )
 
 // Measure reads one share from a trial. The yield, the fulfilled work and those of rules all have
@@ -40,7 +40,7 @@ func (r Reading) withWork(t *trial.Trial) Reading {
 // Fulfilled returns the measure of the work that ends well, of that which is not declined.
 func (t *Table) Fulfilled() Measure {
 	judged := 1 - t.calm().Mean(func(s *Sample) float64 { return s.Undone.Declined })
-	if judged < judge.TestedMin { // all is in doubt anyway
+	if judged < fates.TestedMin { // all is in doubt anyway
 		judged = 1
 	}
 	var behind float64 // seconds a year in which backlogs are worked off
@@ -85,7 +85,7 @@ func (t *Table) Pooled(i int, x experiments.Expression) Measure {
 			}
 			r.Add(one.Undone.Doubt)
 		}
-		if ofSystem := x.Unit() == experiments.Share && x.Args["load"] == ""; judge.IsFulfilled(x) {
+		if ofSystem := x.Unit() == experiments.Share && x.Args["load"] == ""; fates.IsFulfilled(x) {
 			r.Add(stockDoubt(r.Harm, covered, calm))
 		} else if ofSystem && calm && covered < 1 {
 			// A no is an answer to a load, but it may count against a system's share, as of completed orders.

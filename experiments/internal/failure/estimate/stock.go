@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/fates"
 )
 
 // Stocks returns the least share of a year's demand that any stock covers, and a caveat on each
@@ -66,9 +66,9 @@ func covered(a trial.StockUse) float64 {
 // declined can still fail, and then count among the fewer that are judged.
 func stockDoubt(h trial.Harm, covered float64, calm bool) trial.Doubt {
 	switch {
-	case covered >= judge.TestedMin && covered < 1:
+	case covered >= fates.TestedMin && covered < 1:
 		return trial.Doubt{More: float64(max(0, h.Seconds+h.More) * (1/covered - 1)), Why: trial.WhySoldOut, Wants: trial.Never}
-	case covered < judge.TestedMin && calm:
+	case covered < fates.TestedMin && calm:
 		return trial.Doubt{More: modes.Year, Why: trial.WhySoldOut, Wants: trial.Never}
 	}
 	return trial.Doubt{}

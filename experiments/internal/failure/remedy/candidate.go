@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/year"
 )
 
@@ -66,7 +66,7 @@ func (s *search) extend(made *candidate, c *cause, wanted func(optionKey) bool) 
 
 func (d design) mustKeepData(system string) bool {
 	return system != "" && slices.ContainsFunc(d.Expectations, func(x experiments.Expectation) bool {
-		return judge.IsNever(x) && d.storeOf(x) == system
+		return contract.IsNever(x) && d.storeOf(x) == system
 	})
 }
 

@@ -7,9 +7,10 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/rates"
-	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -76,7 +77,7 @@ func (s *search) otherRules(made *candidate) (all []Drawback) {
 // isSkipped tells whether an expectation is neither a rule of the year, nor an availability over all of a run.
 func (s *search) isSkipped(x experiments.Expectation) bool {
 	e := x.Expression
-	isAvailability := (e.Measure.Name == "yield" || judge.IsFulfilled(e)) && judge.FaultIn(e) == ""
+	isAvailability := (e.Measure.Name == "yield" || fates.IsFulfilled(e)) && contract.FaultIn(e) == ""
 	return !isAvailability && !slices.ContainsFunc(s.study.Rules, func(rule experiments.Expectation) bool { return rule.Text == x.Text })
 }
 
@@ -101,7 +102,7 @@ func (s *search) rulesInRuns(d design) (rules []year.Rule) {
 
 // rulesUnder only looks for a counterexample, so a rule without one counts as met.
 func (s *search) rulesUnder(d design, c *cause) []year.Rule {
-	never := slices.DeleteFunc(slices.Clone(d.Expectations), func(x experiments.Expectation) bool { return !s.isSkipped(x) || !judge.IsNever(x) })
+	never := slices.DeleteFunc(slices.Clone(d.Expectations), func(x experiments.Expectation) bool { return !s.isSkipped(x) || !contract.IsNever(x) })
 	if s.err != nil || len(never) == 0 {
 		return nil
 	}
@@ -121,7 +122,7 @@ func (s *search) rulesUnder(d design, c *cause) []year.Rule {
 func (s *search) unprotected(made *candidate) (all []Drawback) {
 	for _, x := range made.Expectations {
 		loss := &cause{origin: origin{symptom: ofLoss, system: made.storeOf(x)}}
-		if judge.IsNever(x) && loss.system != "" && len(s.options(made.design, loss)) > len(s.options(s.design, loss)) {
+		if contract.IsNever(x) && loss.system != "" && len(s.options(made.design, loss)) > len(s.options(s.design, loss)) {
 			all = append(all, Drawback{Kind: UndecidedRule, Of: x.Text})
 		}
 	}
@@ -144,7 +145,7 @@ func moreLosses(made *candidate, before, after *year.Result) []Drawback {
 	const clearlyMore = 1.5
 	changesStore := slices.ContainsFunc(made.options, func(o option) bool {
 		return o.System == "" || slices.ContainsFunc(made.Systems, func(p experiments.Placed) bool {
-			return made.hostOf(&p).Name == made.hostOf(made.System(o.System)).Name && judge.Losses(&p) != nil
+			return made.hostOf(&p).Name == made.hostOf(made.System(o.System)).Name && contract.Losses(&p) != nil
 		})
 	})
 	isCertain := after.LossInterval != nil && before.LossInterval != nil && after.LossInterval.Low > before.LossInterval.High

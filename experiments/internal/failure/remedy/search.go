@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 )
@@ -139,7 +139,7 @@ func (s *search) step() Status {
 	}
 	isOutOfBudget := len(s.advice.Limits) < len(causes)
 	for i, rule := range s.result.Rules {
-		if rule.Missed && !judge.IsLoss(s.study.Rules[i].Expression) {
+		if rule.Missed && !contract.IsLoss(s.study.Rules[i].Expression) {
 			s.advice.Limits = append(s.advice.Limits, Limit{Reason: OtherGoal, Mode: rule.Text})
 		}
 	}
@@ -171,7 +171,7 @@ func (s *search) open() (causes []*cause) {
 		}
 	}
 	for i, rule := range s.result.Rules {
-		if x := s.study.Rules[i]; rule.Missed && judge.IsLoss(x.Expression) {
+		if x := s.study.Rules[i]; rule.Missed && contract.IsLoss(x.Expression) {
 			causes = append(causes, &cause{origin: origin{symptom: ofLoss, system: s.design.storeOf(x), rule: rule.Text}})
 		}
 	}

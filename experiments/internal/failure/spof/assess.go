@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -65,7 +66,7 @@ func (p *pairedRun) assess(from sim.Time) spanVerdict {
 		// A closed-loop client fails only once per deadline, which gives few errors. The requests that it
 		// sent in the baseline therefore count as evidence too.
 		load := run.sum(of.load)
-		clientsBlocked := load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= largeSample
+		clientsBlocked := load.Counts[fates.Declined] == 0 && baseline.sum(of.load).served() >= largeSample
 		workloadDown := load.served() == 0 && (load.failed() >= outageErrorsMin || clientsBlocked)
 		switch p.assessClass(&v, of, actual, usual, workloadDown) {
 		case Stops:
@@ -92,8 +93,8 @@ func (p *pairedRun) assess(from sim.Time) spanVerdict {
 func (p *pairedRun) noteDegraded(v *spanVerdict, run, baseline flows) {
 	for _, load := range p.evaluatedLoads(p.loss) {
 		actual, usual := run.sum(load), baseline.sum(load)
-		expected := float64(float64(usual.Counts[judge.Degraded]) / max(1, usual.offered()) * actual.offered())
-		more := float64(actual.Counts[judge.Degraded]) - expected
+		expected := float64(float64(usual.Counts[fates.Degraded]) / max(1, usual.offered()) * actual.offered())
+		more := float64(actual.Counts[fates.Degraded]) - expected
 		beyondChance := more > strayErrorsMax+float64(noiseSigmas*math.Sqrt(expected))
 		if degraded := roundShare(more / actual.offered()); beyondChance && degraded > v.Degraded {
 			v.Degraded = degraded

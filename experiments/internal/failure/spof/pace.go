@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -153,7 +154,7 @@ func (p *pairedRun) sentSince(w *trackedWorld, from sim.Time) (c requestCounts) 
 		if o.answered {
 			c.answered++
 		}
-		isOverdue := o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue()
+		isOverdue := o.Fate == fates.Waiting && known.Sub(o.sent) > p.overdue()
 		if o.Fate.Harm() || isOverdue { // Harm: late, failed or lost
 			c.failedOrOverdue++
 		}

@@ -16,6 +16,8 @@ import (
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -90,8 +92,8 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 		stage.Loads[i].To = sim.Never
 		s.deadline = max(s.deadline, stage.Loads[i].Deadline)
 	}
-	judge.Follow(&stage) // track each operation to the end of its asynchronous work
-	s.stage, s.hasAsyncWork = &stage, judge.Defers(&stage)
+	fates.Follow(&stage) // track each operation to the end of its asynchronous work
+	s.stage, s.hasAsyncWork = &stage, fates.Defers(&stage)
 	return nil
 }
 
@@ -284,8 +286,8 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 // durable.
 func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
 	for _, p := range s.stage.Systems {
-		kind, ok := p.Options.(judge.Promising)
-		isDurable := ok && slices.Contains(kind.Promises(), judge.NoLoss)
+		kind, ok := p.Options.(contract.Promising)
+		isDurable := ok && slices.Contains(kind.Promises(), contract.NoLoss)
 		if isDurable && slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
 			stores = append(stores, p.Name)
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -21,7 +22,7 @@ type requestClass struct{ load, requestType string }
 
 // count counts operations by their result. Waiting includes only work that would stay queued forever.
 type count struct {
-	judge.Counts
+	fates.Counts
 	seconds float64 // total completion time of the completed operations
 }
 
@@ -70,7 +71,7 @@ type flow struct {
 // asyncCulprit returns the system in which asynchronous work fails or is stuck, or "" unless such work accounts
 // for most of the errors.
 func (f flow) asyncCulprit() string {
-	switch waiting := f.Counts[judge.Waiting]; {
+	switch waiting := f.Counts[fates.Waiting]; {
 	case 2*float64(waiting+f.asyncFailures) <= f.failed():
 		return ""
 	case waiting > f.asyncFailures:
@@ -126,7 +127,7 @@ func (w *trackedWorld) flows(from, to sim.Time) (flows, error) {
 			f.trend = f.backlog.Trend()
 		}
 		if f.trend >= judge.PilesUp {
-			f.Counts[judge.Waiting] = f.backlog.Growth()
+			f.Counts[fates.Waiting] = f.backlog.Growth()
 		}
 	}
 	return t, err
@@ -166,7 +167,7 @@ func (w *trackedWorld) tally(from, to, known sim.Time) (tallies, error) {
 		if o.answered {
 			t.answered++
 		}
-		if o.Fate != judge.Waiting {
+		if o.Fate != fates.Waiting {
 			t.add(o)
 		}
 		if o.Fate.Harm() {

@@ -11,6 +11,8 @@ import (
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/stats"
 	"nines/sim"
@@ -302,7 +304,7 @@ func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pen
 	}
 	for i, system := range w.Systems {
 		// Expiry in a queue affects only queued work, which the backlog trend already accounts for.
-		if _, holds := system.Instance.(judge.Holder); !holds && prospect.Outlooks[i].ExpiresTo > max(now, expiry.Until) {
+		if _, holds := system.Instance.(fates.Holder); !holds && prospect.Outlooks[i].ExpiresTo > max(now, expiry.Until) {
 			expiry = judge.Pending{Cause: judge.Expiring, System: system.Name, Until: prospect.Outlooks[i].ExpiresTo}
 		}
 	}
@@ -403,7 +405,7 @@ func (p *pairedRun) lostWrites() (n int64, inDoubt bool) {
 	}
 	o := p.run.world.Observe()
 	for _, system := range p.loss.stores {
-		loss := judge.LossOf(o, system)
+		loss := contract.LossOf(o, system)
 		n, inDoubt = n+int64(len(loss.Writes)), inDoubt || loss.InDoubt
 	}
 	return n, inDoubt

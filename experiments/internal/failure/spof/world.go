@@ -8,14 +8,14 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/sim"
 )
 
 // This file wraps a simulation (World) so that its operations can be counted over any time span. The
 // stage is the scenario without its faults, under a constant load. World.Groups has the clients of
-// each workload, whose journal lists their requests in the order sent. A judge.Result is the outcome
+// each workload, whose journal lists their requests in the order sent. A fates.Result is the outcome
 // of a request including its asynchronous work; At is when that ended, or sim.Never.
 
 // tolerationMax is the longest wait for a replacement pod that still counts as automatic recovery. An
@@ -31,7 +31,7 @@ type trackedWorld struct {
 	mutex        sync.Mutex // held by the method eachOperation, because parallel runs share a baseline
 	world        *experiments.World
 	driver       *trial.Driver
-	results      [][]judge.Result // indexed by workload and journal entry
+	results      [][]fates.Result // indexed by workload and journal entry
 	began        sim.Time         // when the full load started
 	reached      sim.Time         // results are up to date until this time
 	hasAsyncWork bool             // the scenario has asynchronous work
@@ -52,7 +52,7 @@ func (s *Study) newWorld(stage experiments.Scenario, replication int) *trackedWo
 // newWorldFrom builds a simulation whose pods start in the given layout, or in their default placement if
 // it is nil. The caller must close it.
 func (s *Study) newWorldFrom(layout modes.Layout, stage experiments.Scenario, replication int) *trackedWorld {
-	w := &trackedWorld{began: sim.Time(s.autoscalingTime), reached: sim.Time(s.autoscalingTime), hasAsyncWork: s.hasAsyncWork, results: make([][]judge.Result, len(stage.Loads))}
+	w := &trackedWorld{began: sim.Time(s.autoscalingTime), reached: sim.Time(s.autoscalingTime), hasAsyncWork: s.hasAsyncWork, results: make([][]fates.Result, len(stage.Loads))}
 	w.world = stage.Build(sim.Options{
 		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.limitUnlessWatching(2 * eventsMax)},
 		Interrupted: func() bool { return w.overEventLimit() || s.Interrupted != nil && s.Interrupted() },
@@ -104,12 +104,12 @@ func (w *trackedWorld) advanceTo(end sim.Time) error {
 // update refreshes w.results. In a baseline, a newly finished operation is dated after the previous step,
 // so that results already read stay valid.
 func (w *trackedWorld) update() {
-	work := judge.WorkOf(w.world)
+	work := fates.WorkOf(w.world)
 	for load, g := range w.world.Groups {
 		results := w.results[load]
 		for n := range g.Journal().Entries {
 			if n == len(results) {
-				results = append(results, judge.Waits())
+				results = append(results, fates.Waits())
 			}
 			if !w.isBaseline {
 				results[n] = work.Of(load, n)
@@ -125,7 +125,7 @@ func (w *trackedWorld) update() {
 // operation is a request as it is known at some instant.
 type operation struct {
 	requestClass
-	judge.Result
+	fates.Result
 	sent     sim.Time
 	answered bool // it succeeded within its deadline
 }
@@ -147,7 +147,7 @@ func (w *trackedWorld) eachOperation(from, known sim.Time, visit func(*operation
 				break
 			}
 			if r.At > known {
-				r.Fate, r.At = judge.Waiting, sim.Never
+				r.Fate, r.At = fates.Waiting, sim.Never
 			}
 			o = operation{requestClass{g.Name(), e.Verb.Name}, r, e.Invoke, e.Succeeded() && e.Return <= known}
 			if e.Endpoint != nil {

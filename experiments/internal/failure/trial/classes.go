@@ -8,6 +8,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 	"nines/sim"
 )
@@ -204,7 +205,7 @@ func victims(w *experiments.World, r *modes.Risk, turn int64) []nodes.ID {
 // that share a bit are only taken for more dependent than they are.
 func storesAmong(w *experiments.World, ids []nodes.ID) (bits uint64) {
 	for i, built := range w.Systems {
-		_, stateless := built.Instance.(judge.Interchangeable)
+		_, stateless := built.Instance.(contract.Interchangeable)
 		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return systemOf(w.Cluster.Node(id)) == built.Name }) {
 			bits |= 1 << (i % 64)
 		}

@@ -10,6 +10,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/param"
 	"nines/sim"
 	"nines/sim/dist"
@@ -113,7 +115,7 @@ func (s *Stage) setMeasures() {
 	s.retention, s.ripens, s.routines = experiments.Endless, experiments.Endless, make([]routine, len(s.demands))
 	for _, p := range stage.Systems {
 		s.retention = min(s.retention, retention(&p).Age)
-		if losses := judge.Losses(&p); losses != nil {
+		if losses := contract.Losses(&p); losses != nil {
 			s.losses, stage.Recorded = append(s.losses, losses...), append(stage.Recorded, p.Name)
 		} else if p.Kind.Judgeable() {
 			s.remark(caveat.About(caveat.NoLossMeasure, p.Name, p.Kind.Kind))
@@ -126,9 +128,9 @@ func (s *Stage) setMeasures() {
 		}
 	}
 	for i, l := range stage.Loads {
-		if s.demands[i].counted && judge.Differs(stage, l.Name) {
+		if s.demands[i].counted && fates.Differs(stage, l.Name) {
 			s.followed, s.ripens = append(s.followed, i), min(s.ripens, s.retention, cmp.Or(l.FulfilWithin, s.ripens))
-			judge.Follow(stage)
+			fates.Follow(stage)
 		}
 	}
 }

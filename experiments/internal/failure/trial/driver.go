@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 )
 
@@ -158,7 +158,7 @@ func (d *Driver) Idle() bool {
 	const nearlyIdle = 0.02
 	p := &d.p
 	stateful := func(b experiments.Built) bool {
-		_, stateless := b.Instance.(judge.Interchangeable)
+		_, stateless := b.Instance.(contract.Interchangeable)
 		return !stateless || holdsCopies(b.Instance)
 	}
 	unmeasured := p.stage.leaks || p.stage.limitsBandwidth() || slices.ContainsFunc(p.world.Systems, stateful)

@@ -3,6 +3,7 @@ package trial
 import (
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/trigger"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 )
 
@@ -127,7 +128,7 @@ func (p *phase) triggers(since sim.Time, loaded float64) (all []ownedTrigger) {
 	}
 	add(len(p.world.Systems), p.world.Breakers(since, loaded))
 	for i, built := range p.world.Systems {
-		if e, ok := built.Instance.(judge.Ejecting); ok {
+		if e, ok := built.Instance.(contract.Ejecting); ok {
 			if own, left := e.Ejectors(since, loaded); own != nil && p.utilisations()[i] >= NearCapacity*left {
 				add(i, own)
 			}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -18,7 +19,7 @@ import (
 type flow struct {
 	measure.Window
 	rate  float64      // requests a second
-	fates judge.Counts // of the requests that came, answered or not
+	fates fates.Counts // of the requests that came, answered or not
 
 	offered, answered, held float64 // held: they have taken longer than any does without a fault
 	ended, lost, late       float64
@@ -44,13 +45,13 @@ type routine struct {
 }
 
 // answered yields when a load sent its answered requests, and what has become of their work.
-func (w *watch) answered(load int) iter.Seq2[sim.Time, judge.Result] {
-	return func(yield func(sim.Time, judge.Result) bool) {
-		work, entries := judge.WorkOf(w.world), w.world.Groups[load].Journal().Entries
+func (w *watch) answered(load int) iter.Seq2[sim.Time, fates.Result] {
+	return func(yield func(sim.Time, fates.Result) bool) {
+		work, entries := fates.WorkOf(w.world), w.world.Groups[load].Journal().Entries
 		for n := range entries {
 			if e := &entries[n]; e.Succeeded() {
 				r := work.Of(load, n)
-				if r.Fate >= judge.Failed && r.At > w.now() { // its kind cannot say when
+				if r.Fate >= fates.Failed && r.At > w.now() { // its kind cannot say when
 					r.At = e.Return
 				}
 				if !yield(e.Invoke, r) {
@@ -70,7 +71,7 @@ func (w *watch) flowOf(load int, from sim.Time) *flow {
 	f.offered = float64(len(measure.Within(w.world.Groups[load].Journal().Entries, measure.Window{From: from + 1, To: to + 1}, 0)))
 	for sent, r := range w.answered(load) {
 		took := min(r.At, w.now()).Sub(sent)
-		if r.Fate >= judge.Failed && r.At > w.changed && r.At < f.firstLoss {
+		if r.Fate >= fates.Failed && r.At > w.changed && r.At < f.firstLoss {
 			f.firstLoss, f.lossAge = r.At, min(took, r.At.Sub(w.changed))
 		}
 		if sent <= to && r.At > from {
@@ -80,22 +81,22 @@ func (w *watch) flowOf(load int, from sim.Time) *flow {
 	for i := range flowParts {
 		f.sizes[i+1] += f.sizes[i]
 	}
-	f.fates[judge.Failed] += int64(f.offered - f.answered)
+	f.fates[fates.Failed] += int64(f.offered - f.answered)
 	return f
 }
 
 // fatesOf counts the present fates of the answered requests that a load sent in a window.
-func (w *watch) fatesOf(load int, window measure.Window) (fates judge.Counts) {
+func (w *watch) fatesOf(load int, window measure.Window) (counts fates.Counts) {
 	for sent, r := range w.answered(load) {
 		if within(window, sent) {
-			fates.Add(r.Fate)
+			counts.Add(r.Fate)
 		}
 	}
-	return fates
+	return counts
 }
 
 // add counts a request whose work was under way in the span. It leaves differences in sizes.
-func (f *flow) add(sent sim.Time, r judge.Result, held bool) {
+func (f *flow) add(sent sim.Time, r fates.Result, held bool) {
 	part := func(t sim.Time) int {
 		return int(math.Ceil(flowParts * float64(max(0, t-f.From)) / float64(f.To-f.From)))
 	}
@@ -108,8 +109,8 @@ func (f *flow) add(sent sim.Time, r judge.Result, held bool) {
 		return
 	}
 	f.sizes[part(r.At)]--
-	f.ended, f.lost, f.late = f.ended+1, f.lost+oneIf(r.Fate >= judge.Failed), f.late+oneIf(r.Fate == judge.Late)
-	if half := (part(r.At) - 1) / (flowParts / 2); r.Fate < judge.Failed {
+	f.ended, f.lost, f.late = f.ended+1, f.lost+oneIf(r.Fate >= fates.Failed), f.late+oneIf(r.Fate == fates.Late)
+	if half := (part(r.At) - 1) / (flowParts / 2); r.Fate < fates.Failed {
 		f.longest[half] = max(f.longest[half], r.At.Sub(sent))
 	}
 }

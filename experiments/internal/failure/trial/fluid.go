@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
@@ -19,7 +19,7 @@ type fluid struct {
 	spared            float64 // share of these that are not held up while it is worked off, as those of a cold partition
 	capacity          float64 // jobs a second without a fault
 	within, retention float64 // seconds
-	forfeit           bool    // see judge.Retention
+	forfeit           bool    // see contract.Retention
 
 	hour, size    float64
 	late, expired float64 // requests
@@ -167,7 +167,7 @@ func (w *watch) drainAfter(load int, g *gap, c course, upper, lower float64) (d 
 	var came, held, lost float64
 	for sent, r := range w.answered(load) {
 		if sent >= from && sent < to {
-			came, held, lost = came+1, held+oneIf(r.At.Sub(sent) > w.stage.routines[load].takes), lost+oneIf(r.Fate >= judge.Failed)
+			came, held, lost = came+1, held+oneIf(r.At.Sub(sent) > w.stage.routines[load].takes), lost+oneIf(r.Fate >= fates.Failed)
 		}
 	}
 	affected := float64(came * f.affected())

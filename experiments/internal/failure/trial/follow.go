@@ -7,6 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -29,13 +31,13 @@ type gap struct {
 	harms, heals bool // what a change can do that was not awaited
 }
 
-func retention(p *experiments.Placed) judge.Retention {
+func retention(p *experiments.Placed) contract.Retention {
 	if p != nil {
-		if r, ok := p.Options.(judge.Retaining); ok {
+		if r, ok := p.Options.(contract.Retaining); ok {
 			return r.Retention()
 		}
 	}
-	return judge.Retention{Age: experiments.Endless}
+	return contract.Retention{Age: experiments.Endless}
 }
 
 // canExpire tells whether work of a load can become too old before the faults are over.
@@ -108,7 +110,7 @@ func (p *phase) belowCritical(load int, f *flow) bool {
 	if !f.grows() || f.backlog.System == "" {
 		return false
 	}
-	system, ok := p.world.System(f.backlog.System).(judge.Prefetching)
+	system, ok := p.world.System(f.backlog.System).(contract.Prefetching)
 	return ok && f.waiting() < float64(margin*system.CriticalBacklog(p.stage.routines[load].takes/takesMargin))
 }
 
@@ -201,8 +203,8 @@ func (p *phase) calmFlows() []*flow {
 	// Only a run that meets a slow loss, as of a poison message, stays until it sees one. So such
 	// losses count among the first requests, which all runs follow, unless later ones fare far worse.
 	for _, load := range p.stage.followed {
-		f, fates := flows[load], p.fatesOf(load, first)
-		all, lost := float64(fates.Judged()+fates[judge.Declined]), float64(fates[judge.Failed]+fates[judge.Lost])
+		f, counts := flows[load], p.fatesOf(load, first)
+		all, lost := float64(counts.Judged()+counts[fates.Declined]), float64(counts[fates.Failed]+counts[fates.Lost])
 		if f.keepsUp() && f.lossAge > slow*max(f.longest[0], f.longest[1]) && f.harm()*all < float64(margin*lost)+noise {
 			f.lost = f.ended * lost / max(1, all)
 		}

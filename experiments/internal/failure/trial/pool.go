@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/workloads/measure"
 )
 
@@ -96,7 +96,7 @@ func (s *Stage) IsAvailability(e experiments.Expression) bool {
 			return false
 		}
 	}
-	return (e.Measure.Name == "yield" || judge.IsFulfilled(e)) && e.Args["kind"] == "" && e.Args["when"] == ""
+	return (e.Measure.Name == "yield" || fates.IsFulfilled(e)) && e.Args["kind"] == "" && e.Args["when"] == ""
 }
 
 // meanRate returns the requests a second of some loads over the year; 0 unless all are counted.

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -142,7 +143,7 @@ func (s *Stage) isOfPlaces(selector experiments.Selector) bool {
 func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
 	r := modes.NewRisk(f, w.Turns(f))
 	for _, p := range w.Scenario.Systems {
-		if o, ok := p.Options.(judge.Recovering); ok && (f.Kind.Instant || f.Kind.Name == "amnesia") {
+		if o, ok := p.Options.(contract.Recovering); ok && (f.Kind.Instant || f.Kind.Name == "amnesia") {
 			r.Restore = max(r.Restore, o.RestoreTime().Seconds())
 		}
 	}

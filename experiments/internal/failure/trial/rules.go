@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -113,23 +114,23 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r R
 		return w.addUp(x, o)
 	}
 	e := x.Expression
-	if w.unrestored && judge.IsLoss(e) {
+	if w.unrestored && contract.IsLoss(e) {
 		r.Unknown, r.Hidden = 1, EndedEarly
 		return r
 	}
-	if whole := w.counting(); !e.Measure.Whole && !judge.IsNever(x) {
+	if whole := w.counting(); !e.Measure.Whole && !contract.IsNever(x) {
 		o = o.During(whole.From, whole.To)
 	}
 	q := e.Evaluate(o)
 	broken, unknown := false, w.out.Unawaited
-	if system := e.Args["system"]; judge.IsLoss(e) && retention(w.stage.staged.System(system)).Age != experiments.Endless && cmp.Or(e.Args["how"], "expired") == "expired" {
-		broken, unknown = judge.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
+	if system := e.Args["system"]; contract.IsLoss(e) && retention(w.stage.staged.System(system)).Age != experiments.Endless && cmp.Or(e.Args["how"], "expired") == "expired" {
+		broken, unknown = contract.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
 	}
 	switch r.Hidden = EndedEarly; {
 	case slices.ContainsFunc(w.gaps, func(g gap) bool { return g.hidesStaleReads(x) }):
 		unknown = true
-	case judge.IsNever(x) && !unknown:
-	case !judge.IsNever(x) && slices.ContainsFunc(w.gaps, func(g gap) bool { return w.hides(g, x, o, q) }):
+	case contract.IsNever(x) && !unknown:
+	case !contract.IsNever(x) && slices.ContainsFunc(w.gaps, func(g gap) bool { return w.hides(g, x, o, q) }):
 		unknown, r.Hidden = true, SkippedTime
 	case unknown:
 		r.Hidden = TimerPending

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/circles"
+	"nines/experiments/internal/vocabulary/contract"
 )
 
 // An autoscaler would shrink a service under a thin load. So it is told of the work that the
@@ -31,7 +32,7 @@ func (s *Stage) findScalers(w *experiments.World) {
 	}
 	cached := s.behind(caches...)
 	for i, built := range w.Systems {
-		if a, ok := built.Instance.(judge.Autoscaled); ok && a.Autoscales() {
+		if a, ok := built.Instance.(contract.Autoscaled); ok && a.Autoscales() {
 			if s.rate < smoothRate || slices.Contains(cached, built.Name) {
 				return
 			}
@@ -42,7 +43,7 @@ func (s *Stage) findScalers(w *experiments.World) {
 }
 
 func holdsCopies(system experiments.Instance) bool {
-	f, ok := system.(judge.Flushable)
+	f, ok := system.(contract.Flushable)
 	return ok && f.HoldsCopies()
 }
 
@@ -51,8 +52,8 @@ func (s *Stage) behind(systems ...string) []string {
 	return circles.Order(systems, func(name string) []string { return s.staged.System(name).Uses() })
 }
 
-func (w *watch) scaler(system int) judge.Autoscaled {
-	return w.world.Systems[system].Instance.(judge.Autoscaled)
+func (w *watch) scaler(system int) contract.Autoscaled {
+	return w.world.Systems[system].Instance.(contract.Autoscaled)
 }
 
 // suspendScaling lasts until scaleToLoad.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -127,7 +127,7 @@ func (g *gap) stillMoves(x experiments.Expectation) (renewal, bool) {
 // forbids all stale reads is tested by the renewed keys.
 func (g *gap) hidesStaleReads(x experiments.Expectation) bool {
 	r, moves := g.stillMoves(x)
-	return moves && (!judge.IsNever(x) || r.renewed < tellingReads)
+	return moves && (!contract.IsNever(x) || r.renewed < tellingReads)
 }
 
 // doubtMovement adds to the evidence on a pooled rule what its share may do in time that was not simulated.

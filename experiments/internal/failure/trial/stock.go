@@ -1,7 +1,7 @@
 package trial
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -26,7 +26,7 @@ func (w *watch) countSales() []StockUse {
 	}
 	all := make([]StockUse, len(w.world.Systems))
 	for i, built := range w.world.Systems {
-		if stocked, ok := built.Instance.(judge.Stocked); ok {
+		if stocked, ok := built.Instance.(contract.Stocked); ok {
 			stock, taken := stocked.Sales(w.start)
 			all[i] = StockUse{stock, taken, float64(requests) / w.stage.rate / seconds}
 		}

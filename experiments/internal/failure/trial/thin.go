@@ -3,7 +3,7 @@ package trial
 import (
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -48,8 +48,8 @@ func (w *watch) thinly(factor, weight float64, run func()) {
 func (w *watch) assumeTraffic(d time.Duration, factor float64) {
 	all := float64(w.offering * d.Seconds())
 	for _, built := range w.world.Systems {
-		if system, ok := built.Instance.(judge.Replicating); ok {
-			system.AssumeTraffic(judge.Traffic{Sent: all * factor, Omitted: all * max(0, 1-factor), PerSecond: w.offering})
+		if system, ok := built.Instance.(contract.Replicating); ok {
+			system.AssumeTraffic(contract.Traffic{Sent: all * factor, Omitted: all * max(0, 1-factor), PerSecond: w.offering})
 		}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -38,7 +38,7 @@ func (w *watch) chargeRun(load int) {
 	for sent, r := range w.answered(load) {
 		c.came, c.ended = append(c.came, sent), append(c.ended, r.At)
 		if r.At > w.start && !r.Fate.Fulfilled() && w.thinAt(sent) == nil {
-			harmed, waiting = harmed+oneIf(r.Fate.Harm()), waiting+oneIf(r.Fate == judge.Waiting && sent < w.changed)
+			harmed, waiting = harmed+oneIf(r.Fate.Harm()), waiting+oneIf(r.Fate == fates.Waiting && sent < w.changed)
 		}
 	}
 	slices.Sort(c.ended)
@@ -69,7 +69,7 @@ func (w *watch) chargeRest(load int, harmed, waiting float64) {
 }
 
 func (w *watch) chargeGap(load int, g *gap) {
-	var all, later judge.Counts // of the sample; of those that still waited at the next change
+	var all, later fates.Counts // of the sample; of those that still waited at the next change
 	for sent, r := range w.answered(load) {
 		if within(g.sample, sent) {
 			if all.Add(r.Fate); r.At > g.until {
@@ -79,7 +79,7 @@ func (w *watch) chargeGap(load int, g *gap) {
 	}
 	if g.thin {
 		each := g.length / g.sample.To.Sub(g.sample.From).Seconds()
-		w.chargeRest(load, float64(each*float64(all.Harmed())), each*float64(all[judge.Waiting]))
+		w.chargeRest(load, float64(each*float64(all.Harmed())), each*float64(all[fates.Waiting]))
 		return
 	}
 	f := g.flows[load]
@@ -95,7 +95,7 @@ func (w *watch) chargeGap(load int, g *gap) {
 	piled := float64(f.growth() * requests)
 	each := piled / float64(max(1, later.Judged()))
 	if f.lost == 0 {
-		w.chargeRest(load, float64(each*float64(later[judge.Failed]+later[judge.Lost])), each*float64(later[judge.Waiting]))
+		w.chargeRest(load, float64(each*float64(later[fates.Failed]+later[fates.Lost])), each*float64(later[fates.Waiting]))
 	}
 	w.out.Undone.Piled += piled / w.stage.rate
 	w.out.Undone.Ripens = w.stage.ripens.Seconds()
@@ -150,7 +150,7 @@ func (w *watch) chargeCalm(flows []*flow) {
 		f := flows[load]
 		requests := float64(seconds * f.rate)
 		harmed := float64(f.harm() * requests)
-		w.out.Undone.Declined += f.share(float64(f.fates[judge.Declined])) * f.rate / max(w.offering, divisorMin)
+		w.out.Undone.Declined += f.share(float64(f.fates[fates.Declined])) * f.rate / max(w.offering, divisorMin)
 		overloaded := f.overloaded() || w.stage.routines[load].overload != nil // chargeOverload counts that
 		switch {
 		case f.fates.Untested():

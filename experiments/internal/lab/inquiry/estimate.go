@@ -12,6 +12,7 @@ import (
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim/dist"
@@ -57,7 +58,7 @@ func Expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped 
 	}
 	fulfilled := goalsOn("fulfilled", true)
 	goals := append(fulfilled, goalsOn("yield", false)...)
-	if o.Rules = judge.LossRules(s); len(goals) == 0 {
+	if o.Rules = contract.LossRules(s); len(goals) == 0 {
 		return o, judge.Skipped(s, o.Rules...)
 	}
 	if o.Goal, o.Loads, o.Of = goals[0].Value, goals[0].Expression.Args.Loads(), year.Yield; len(fulfilled) > 0 {

@@ -130,7 +130,8 @@ func asker(pkg string) string {
 		return "`" + name + "`"
 	}
 	return cmp.Or(map[string]string{
-		"experiments": "core", "decode": "loading", "policies": "loading", "judge": "verdicts",
+		"experiments": "core", "decode": "loading", "policies": "loading",
+		"judge": "verdicts", "contract": "verdicts", "fates": "verdicts",
 		"cli": "output", "present": "output", "report": "output",
 	}[name], name)
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes/ask"
 	"nines/nodes/transactions/ledger"
 )
@@ -13,7 +13,7 @@ import (
 // Books are the account of a ledger. The sagas that call it read them too.
 type Books struct {
 	*ledger.Options
-	judge.Keeper
+	contract.Keeper
 }
 
 // Noun names the operation of an entry: "booking".

@@ -3,7 +3,7 @@ package shared
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes"
 )
 
@@ -85,17 +85,17 @@ func (s *Versions[V]) TakeStock() {
 
 // Closed returns what survives of a version when the run is over. One that was not confirmed may
 // never have been stored.
-func (s *Versions[V]) Closed() func(key uint64, v V, confirmed bool) judge.Effects {
+func (s *Versions[V]) Closed() func(key uint64, v V, confirmed bool) contract.Effects {
 	if s == nil {
 		return nil
 	}
 	has, damaged := s.Survey()
 	vanished := s.vanished
-	return func(key uint64, v V, confirmed bool) judge.Effects {
+	return func(key uint64, v V, confirmed bool) contract.Effects {
 		if vanished[version[V]{key, v}] {
-			return judge.Effects{}
+			return contract.Effects{}
 		}
 		kept := has(key, v)
-		return judge.Once(kept && confirmed, kept || damaged)
+		return contract.Once(kept && confirmed, kept || damaged)
 	}
 }

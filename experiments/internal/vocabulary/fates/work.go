@@ -1,4 +1,4 @@
-package judge
+package fates
 
 import (
 	"cmp"
@@ -203,6 +203,12 @@ func (w *Work) index(h *holder) {
 		}
 	}
 }
+
+// Count returns how many operations a workload has begun.
+func (w *Work) Count(load int) int { return w.loads[load].count }
+
+// Began returns when the n-th operation of a workload began. Like Of, it is not for a gathering run.
+func (w *Work) Began(load, n int) sim.Time { return w.loads[load].at(n).At }
 
 // Of returns the current fate of the n-th operation of a workload. Even Lost can change, if a new
 // leader turns out to have the job. Once the run is over, results name no system. Callers outside

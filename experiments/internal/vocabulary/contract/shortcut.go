@@ -1,4 +1,4 @@
-package judge
+package contract
 
 import "nines/sim"
 

@@ -1,9 +1,10 @@
-package judge
+package fates
 
 import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes/ask"
 )
 
@@ -18,9 +19,9 @@ import (
 // A Holder is not among them, because the fates of its jobs tell its losses.
 func Stores(s *experiments.Scenario) (losses []experiments.Expression) {
 	for _, p := range s.Systems {
-		_, promises := p.Options.(Promising)
+		_, promises := p.Options.(contract.Promising)
 		if _, holds := p.Options.(Deferring); promises && !holds {
-			losses = append(losses, Losses(&p)...)
+			losses = append(losses, contract.Losses(&p)...)
 		}
 	}
 	return losses
@@ -52,12 +53,12 @@ func lostWritesIn(o *experiments.Observation) wiped {
 			}
 		}
 		for _, lost := range Stores(whole.Scenario) {
-			if _, traces := whole.Account(lost.Args["system"]).(Keeper); !traces { // Account: what that system recorded in the run
+			if _, traces := whole.Account(lost.Args["system"]).(contract.Keeper); !traces { // Account: what that system recorded in the run
 				q := lost.Evaluate(whole)
 				all.untraced = all.untraced || q.Num > 0 || q.Unknown
 				continue
 			}
-			loss := LossOf(whole, lost.Args["system"])
+			loss := contract.LossOf(whole, lost.Args["system"])
 			for i := range loss.Writes {
 				charge(loss.Writes[i].ID, Lost)
 			}

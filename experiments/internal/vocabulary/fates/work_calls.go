@@ -1,4 +1,4 @@
-package judge
+package fates
 
 import (
 	"nines/nodes/ask"

@@ -1,4 +1,4 @@
-package judge
+package fates
 
 import "nines/sim"
 
@@ -27,7 +27,7 @@ func (f Fate) String() string {
 func (f Fate) Fulfilled() bool { return f <= Degraded }
 
 // Harm reports whether the work is late, failed or lost. Waiting is a failure only if it lasts
-// forever, which a single operation cannot show; see Backlog.
+// forever, which a single operation cannot show; see judge.Backlog.
 func (f Fate) Harm() bool { return f >= Late }
 
 // Result is the fate of one operation.

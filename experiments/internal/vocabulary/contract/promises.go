@@ -1,4 +1,4 @@
-package judge
+package contract
 
 import (
 	"cmp"
@@ -130,16 +130,6 @@ func LossRules(s *experiments.Scenario) []experiments.Expectation {
 	return slices.DeleteFunc(slices.Clone(s.Expectations), func(x experiments.Expectation) bool {
 		return !IsNever(x) || !IsLoss(x.Expression)
 	})
-}
-
-// Skipped returns the texts of a scenario's expectations that are not among those judged.
-func Skipped(s *experiments.Scenario, judged ...experiments.Expectation) (texts []string) {
-	for _, x := range s.Expectations {
-		if !slices.ContainsFunc(judged, func(y experiments.Expectation) bool { return y.Text == x.Text }) {
-			texts = words.Once(texts, x.Text)
-		}
-	}
-	return texts
 }
 
 // Losses returns the measures of data loss that a system guarantees to be 0. For a kind that

@@ -1,4 +1,4 @@
-package judge
+package fates
 
 import (
 	"slices"
@@ -135,8 +135,17 @@ func fallbackFate(s *experiments.Scenario, c Call) Fate {
 
 func hasFallback(p *ask.Policies) bool { return p.Fallback || p.Backup != "" }
 
-// callsOf returns the types of call that a workload can make.
-func callsOf(l *experiments.Load) (calls []Call) {
+// IsDispensable reports whether a request can complete without call c.
+func IsDispensable(s *experiments.Scenario, c Call) bool {
+	if c.Optional {
+		return true
+	}
+	fallsBack := c.Verb != nil && hasFallback(&c.Policies)
+	return fallsBack && fallbackFate(s, c) != Lost
+}
+
+// CallsOf returns the types of call that a workload can make.
+func CallsOf(l *experiments.Load) (calls []Call) {
 	add := func(v *ask.Verb, e *ask.Endpoint, share float64) {
 		if share > 0 {
 			calls = append(calls, Call{Request: Request{l.Calls, v, e}, Policies: l.Policies})
@@ -163,7 +172,7 @@ func defers(s *experiments.Scenario, c Call) bool {
 // Defers reports whether some workload causes asynchronous work that is not optional.
 func Defers(s *experiments.Scenario) bool {
 	return slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
-		return leadsTo(s, callsOf(&l), skipOptional, func(c Call) bool { return defers(s, c) })
+		return leadsTo(s, CallsOf(&l), skipOptional, func(c Call) bool { return defers(s, c) })
 	})
 }
 
@@ -177,5 +186,5 @@ func Differs(s *experiments.Scenario, load string) bool {
 	}
 	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && fallbackFate(s, c) == Lost }
 	// FulfilWithin is a deadline for a request's asynchronous work.
-	return l.FulfilWithin > 0 || leadsTo(s, callsOf(l), skipOptional, hides) || leadsTo(s, callsOf(l), followOptional, declines)
+	return l.FulfilWithin > 0 || leadsTo(s, CallsOf(l), skipOptional, hides) || leadsTo(s, CallsOf(l), followOptional, declines)
 }

@@ -1,4 +1,4 @@
-package judge
+package contract
 
 import "time"
 
@@ -19,4 +19,10 @@ type Retention struct {
 type Recovering interface {
 	// RestoreTime returns the usual time from the damage until then; 0 if nothing is restored.
 	RestoreTime() time.Duration
+}
+
+// Relying are the options of a system that needs others without calling them for a request, such as a coordinator.
+type Relying interface {
+	// ReliesOn returns the names of these systems.
+	ReliesOn() []string
 }

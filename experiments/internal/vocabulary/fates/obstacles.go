@@ -1,0 +1,22 @@
+package fates
+
+import "nines/experiments"
+
+// IsFulfilled tells whether a measure is the share of fulfilled work, and not a user's own of that name.
+// The built-in one is recognised by Follow, its hook for tracking asynchronous work.
+func IsFulfilled(e experiments.Expression) bool {
+	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
+}
+
+// The obstacles to a verdict for which the output has special advice.
+const (
+	AllDeclined  experiments.Obstacle = "declined" // see UntestedReason
+	StillWaiting experiments.Obstacle = "waiting"  // see WaitingReason
+	OwnRemedy    experiments.Obstacle = "remedy"   // the Reason says what would decide it
+)
+
+// UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
+const UntestedReason = "nearly all was declined"
+
+// WaitingReason is the Reason of a value that depends on whether waiting work is ever done.
+const WaitingReason = "work still waits"
