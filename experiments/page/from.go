@@ -61,7 +61,7 @@ func From(s Source) (*Page, error) {
 	}
 	p.Conclusion = p.pageLanguage().Conclusion(r)
 	leading, rest := report.SplitCaveats(r)
-	p.Caveats, p.MoreCaveats = leading.OnPage().In(p.pageLanguage().Text), rest.OnPage().EachIn(p.pageLanguage().Text)
+	p.Caveats, p.MoreCaveats = leading.OnPage().In(p.pageLanguage()), rest.OnPage().EachIn(p.pageLanguage())
 	for _, d := range s.Figures {
 		figure, err := drawing(d, s.Plots)
 		if err != nil {

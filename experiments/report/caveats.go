@@ -70,7 +70,7 @@ func SplitCaveats(r *run.Result) (leading, rest caveat.List) {
 // CaveatsIn returns the paragraph that follows the conclusion, in a language.
 func CaveatsIn(l Language, r *run.Result) string {
 	leading, _ := SplitCaveats(r)
-	return leading.In(l.Text)
+	return leading.In(l)
 }
 
 // longRunCommand is the command that shows what short runs cannot.

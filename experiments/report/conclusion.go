@@ -28,7 +28,7 @@ func (a *answer) caveats(some ...caveat.Caveat) {
 	if len(some) == 0 {
 		return
 	}
-	text := caveat.List(some).In(a.language.Text)
+	text := caveat.List(some).In(a.language)
 	for line := range strings.SplitSeq(a.language.Wrap(text, a.style.Columns()), "\n") {
 		a.line("%s", line)
 	}

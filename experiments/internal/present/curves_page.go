@@ -71,7 +71,7 @@ func (v curvesView) verdictSection() (s layout.Section) {
 		count[p.tone()]++
 	}
 	leading, _ := c.RankedCaveats.Split()
-	verdict := layout.Verdict{Headline: v.downtimeRange(), Text: leading.In(v.Text)}
+	verdict := layout.Verdict{Headline: v.downtimeRange(), Text: leading.In(v)}
 	if hasVerdicts := count[""] < len(v.points); hasVerdicts {
 		verdict.Tone = toneOf(count[layout.Open] == 0, count[layout.Bad] > 0)
 		verdict.Headline = v.say("Configurations: {1} met, {2} missed, {3} undecided.",
@@ -208,7 +208,7 @@ func (v curvesView) assumptionsSection(axes []experiments.Axis) layout.Section {
 	_, later := v.curves.RankedCaveats.Split()
 	unseen, _ := largestAllowance(v.curves.Points)
 	s.Add(layout.Note(v.say("The times are averages (MTBF and MTTR).")), layout.Heading(v.say("Limits of the simulation")))
-	s.Add(layout.List(append(later.EachIn(v.Text),
+	s.Add(layout.List(append(later.EachIn(v),
 		v.say("The numbers come from simulations of a model, not from the real system. Values between the configurations are interpolated."),
 		v.unseenAllowance(rough(unseen)),
 	)))

@@ -29,7 +29,7 @@ func (r *Review) Markdown(src Source) []byte {
 		d.Sections = append(d.Sections, v.verdictSection(s), v.adviceSection(),
 			layout.Section{Title: v.say("Failure modes"), Blocks: []layout.Block{points, v.modesTable(usualModeRows)}},
 			layout.Section{Title: v.say("Capacity"), Blocks: []layout.Block{layout.Paragraph(v.capacity())}},
-			layout.Section{Title: v.say("Assumptions"), Blocks: []layout.Block{v.faultsTable(s), append(v.workloadList(s), later.EachIn(v.Text)...)}},
+			layout.Section{Title: v.say("Assumptions"), Blocks: []layout.Block{v.faultsTable(s), append(v.workloadList(s), later.EachIn(v)...)}},
 		)
 	}
 	return d.Markdown()

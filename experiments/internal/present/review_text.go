@@ -111,7 +111,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 	best := r.Best()
 	v := best.view(p.Language)
 	p.Heading(p.Wrap(v.opening(), p.Style.Width))
-	for _, text := range slices.DeleteFunc(v.laterCaveats(), v.isOnScreen).EachIn(v.Text) {
+	for _, text := range slices.DeleteFunc(v.laterCaveats(), v.isOnScreen).EachIn(v) {
 		p.listItem("- ", text)
 	}
 	p.Line("")
@@ -141,7 +141,7 @@ func (p *Page) review(r *Review, d detailLevel) {
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, margin, losses, differs, points, paragraph(limits...)), v.capacityOnScreen()})
-	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
+	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v))
 }
 
 // variantsOnScreen compares the variants, or counts their verdicts if there are too many.

@@ -155,8 +155,8 @@ func (v reviewView) newProductDifferences() (all []string) {
 	if v.review.Advice.Improved == nil {
 		return nil
 	}
-	known := v.caveats.EachIn(v.Text)
-	for _, text := range v.review.Advice.Improved.Caveats.Only(caveat.Difference).EachIn(v.Text) {
+	known := v.caveats.EachIn(v)
+	for _, text := range v.review.Advice.Improved.Caveats.Only(caveat.Difference).EachIn(v) {
 		if !slices.Contains(known, text) {
 			all = append(all, text)
 		}

@@ -29,7 +29,7 @@ func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.neverCrashNote(s)), v.guessesTable())
 	section.Add(layout.Heading(v.say("Workloads")), v.workloadList(s))
 	_, later := v.caveats.Split()
-	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(append(later.EachIn(v.Text), v.method()...)))
+	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(append(later.EachIn(v), v.method()...)))
 	return section
 }
 

@@ -50,7 +50,7 @@ func (v reviewView) capacity() string {
 	if v.unmeasured() != "" {
 		text = paragraph(v.unmeasured(), v.say("With the guessed values:"), text)
 	}
-	return paragraph(text, v.bottleneck(), c.RankedCaveats.Only(caveat.OptionalOverload).In(v.Text))
+	return paragraph(text, v.bottleneck(), c.RankedCaveats.Only(caveat.OptionalOverload).In(v))
 }
 
 // unmeasured names the guessed values on which the capacity depends, or returns "".
@@ -117,7 +117,7 @@ func (v reviewView) capacitySection() layout.Section {
 	said := v.caveats.Strings()
 	for _, one := range c.RankedCaveats.Without(caveat.GuessedCapacity, caveat.OptionalOverload, caveat.FaultsNotInGoal) {
 		if !slices.Contains(said, one.String()) {
-			notes = append(notes, caveat.List{one}.In(v.Text))
+			notes = append(notes, caveat.List{one}.In(v))
 		}
 	}
 	s.Add(v.resourcesTable(), layout.Note(paragraph(notes...)))

@@ -104,7 +104,7 @@ func (v yearView) qualification() string {
 	if len(unsaid) > 0 && !v.year.Missed {
 		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.quoteEach(unsaid))))
 	}
-	return paragraph(append(sentences, leading.In(v.Text))...)
+	return paragraph(append(sentences, leading.In(v))...)
 }
 
 // availability formats the yearly availability and its confidence interval. If only bounds are known,

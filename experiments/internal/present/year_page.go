@@ -60,7 +60,7 @@ func (src Source) comparisonSection(views []yearView) (s layout.Section) {
 		for _, v := range views {
 			assumed = append(assumed, v.caveats.Only(caveat.AssumedRates)...)
 		}
-		s.Add(layout.Paragraph(paragraph(opening, assumed[:min(1, len(assumed))].In(w.Text))), w.comparison(views))
+		s.Add(layout.Paragraph(paragraph(opening, assumed[:min(1, len(assumed))].In(w))), w.comparison(views))
 	}
 	var others []string
 	for _, variant := range src.File.Variants {

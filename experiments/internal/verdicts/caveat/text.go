@@ -134,16 +134,21 @@ func (l List) Sentences() (sentences []string) {
 	return sentences
 }
 
+// Language is a language of nines, or the report.Language of another program.
+type Language interface {
+	Text(english string) string
+}
+
 // In returns the caveats as a translated paragraph. Each sentence is translated separately, so a missing
 // translation affects only that sentence.
-func (l List) In(translate func(english string) string) string {
-	return Paragraph(translate, l.Sentences()...)
+func (l List) In(lang Language) string {
+	return Paragraph(lang.Text, l.Sentences()...)
 }
 
 // EachIn is Strings in another language.
-func (l List) EachIn(translate func(english string) string) (texts []string) {
+func (l List) EachIn(lang Language) (texts []string) {
 	for _, c := range l {
-		texts = append(texts, List{c}.In(translate))
+		texts = append(texts, List{c}.In(lang))
 	}
 	return texts
 }
