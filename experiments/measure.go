@@ -35,7 +35,7 @@ type Measure struct {
 	// nothing can be that their types do not say.
 	Check func(s *Scenario, args Arguments) error
 	// Evaluate computes the measure of one run, or of a part of it.
-	// It needs the systems that it names, so callers use Expression.Evaluate, which also takes Computed scenarios.
+	// If a Computed scenario computes the measure, the run has no systems, and the result must be Missing.
 	Evaluate func(o *Observation, args Arguments) Quantity
 	// Values returns the values of single operations that the measure sums up,
 	// for figures of their distribution; nil: it is no such measure.

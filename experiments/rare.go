@@ -1,6 +1,9 @@
 package experiments
 
-import "slices"
+import (
+	"errors"
+	"slices"
+)
 
 // Rare are the options of a system that can compute how often an event happens which is
 // too rare for runs to show.
@@ -31,13 +34,15 @@ type Odds struct {
 }
 
 // Computed tells whether a system of the scenario computes its measures without a run, as an hdfs with
-// fidelity: stripes does. The scenario's worlds are then empty, and only package run has its values.
+// fidelity: stripes does. Run then refuses it, Build and Start make empty worlds, and only package run has its values.
 func (s *Scenario) Computed() bool {
 	return slices.ContainsFunc(s.Systems, func(p Placed) bool {
 		o, ok := p.Options.(interface{ Computes() bool })
 		return ok && o.Computes()
 	})
 }
+
+var errComputed = errors.New("the scenario is computed, not simulated, so a run would observe nothing: get its measures from Execute in package nines/experiments/run")
 
 // simulated returns what a world has of the scenario.
 func (s *Scenario) simulated() *Scenario {

@@ -234,8 +234,11 @@ func (w *World) startLoad(number uint64, l *Load) *workloads.Group {
 	return group
 }
 
-// Run builds the world of one replication and runs it to its end.
+// Run builds the world of one replication and runs it to its end. It refuses a Computed scenario.
 func (s *Scenario) Run(o sim.Options) (*Observation, error) {
+	if s.Computed() {
+		return nil, errComputed
+	}
 	w := s.Start(o)
 	defer w.Engine.Close()
 	if err := w.Engine.Run(s.Window.End()); err != nil {

@@ -42,9 +42,23 @@ func (d *decoder) narrow(s *experiments.Scenario, named []experiments.Expression
 	for _, e := range others {
 		s.AddMeasure(e)
 	}
-	for _, x := range s.Expectations {
-		s.AddMeasure(x.Expression)
+	for i := range s.Expectations {
+		e := &s.Expectations[i].Expression
+		if isLeftOut(*e) {
+			e.Measure = withoutValue(*e)
+		}
+		s.AddMeasure(*e)
 	}
+}
+
+// withoutValue returns a copy of e's measure that evaluates to Missing. The original would look for
+// systems and loads, which the world of a computed scenario lacks.
+func withoutValue(e experiments.Expression) *experiments.Measure {
+	m := *e.Measure
+	m.Evaluate = func(*experiments.Observation, experiments.Arguments) experiments.Quantity {
+		return experiments.Quantity{Unit: e.Unit(), Missing: true}
+	}
+	return &m
 }
 
 func (d *decoder) addComputed(s *experiments.Scenario, text string) {

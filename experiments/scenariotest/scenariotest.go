@@ -41,11 +41,7 @@ func Decode(t testing.TB, registry *experiments.Registry, text string, settings 
 // Observe runs the first variant of a scenario once.
 func Observe(t testing.TB, registry *experiments.Registry, text string, settings ...string) *experiments.Observation {
 	t.Helper()
-	s := Decode(t, registry, text, settings...).Variants[0]
-	if s.Computed() {
-		t.Fatal("the scenario is computed, so a run observes nothing: use package run")
-	}
-	o, err := s.Run(sim.Options{Seed: 1})
+	o, err := Decode(t, registry, text, settings...).Variants[0].Run(sim.Options{Seed: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -189,7 +189,7 @@ func TestLessonsComeOutAlikeHoweverTheyAreKept(t *testing.T) {
 			raw, _ := registry.Open(experiments.Lessons, name)
 			focus.Text(t, string(raw))
 			for i, s := range decoded(t, string(raw)).Variants {
-				if i == 0 || scenariotest.Long() {
+				if !s.Computed() && (i == 0 || scenariotest.Long()) {
 					compareGathered(t, *s)
 					comparePacked(t, *s)
 				}

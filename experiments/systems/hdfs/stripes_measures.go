@@ -58,6 +58,9 @@ func capacity() *experiments.Measure {
 		Clause: "the usable capacity of SYSTEM is VALUE of its raw capacity", Label: "usable capacity of SYSTEM", Title: "usable capacity",
 		Doc: "The size of the files, as a share of the disk space that their replicas and fragments take. Erasure-coded files that are smaller than a stripe take more than their code suggests.",
 		Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+			if o.Scenario.System(args["system"]) == nil { // in the empty world of fidelity: stripes
+				return experiments.Quantity{Unit: experiments.Share, Missing: true}
+			}
 			return optionsOf(o.Scenario, args).usable()
 		},
 	}

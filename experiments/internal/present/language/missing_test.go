@@ -296,6 +296,9 @@ func TestRefusalsAreTranslated(t *testing.T) {
 	var all []string
 	for _, name := range course.Lessons {
 		for _, s := range lesson(t, name, shorter[name]...).Variants {
+			if s.Computed() { // it has no operations
+				continue
+			}
 			s.Traced = true
 			seen, err := s.Run(sim.Options{Seed: 1})
 			if err != nil {

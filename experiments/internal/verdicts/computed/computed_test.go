@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -19,6 +20,7 @@ import (
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/experiments/run"
+	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
 )
@@ -225,23 +227,46 @@ func TestOtherSystemsAndWorkloadsAreLeftOut(t *testing.T) {
 		`figure 1 is left out`, `linearizable\(db\): no estimate With mode: toy, no requests`)
 }
 
-func TestARunOfAComputedScenarioHasNoValues(t *testing.T) {
-	settings := []string{"load.users={calls: db, open: 10/s}", "systems.db={kind: register}", "measure.report=[away(box), linearizable(db)]"}
-	f, err := decode.File("toys.yaml", []byte(toys), settings, newShop(t).registry)
-	if err != nil {
-		t.Fatal(err)
+// stripes returns a computed scenario with all measures of its method, and two that it leaves out.
+func stripes(t *testing.T) *experiments.Scenario {
+	t.Helper()
+	s := scenariotest.Decode(t, systems.Builtin(), `
+sites: {rack: {racks: 3, machines: 2}}
+systems: {fs: {kind: hdfs, fidelity: stripes}, db: {kind: register}}
+load: {users: {calls: db, open: 10/s}}
+measure: {to: 1y}
+expect: [linearizable(db), yield(users) > 99%]`).Variants[0]
+	if want := len(computed.Systems(s)[0].Method().Measures) + 2; len(s.Measures) != want {
+		t.Fatalf("got %d measures, want %d", len(s.Measures), want)
 	}
-	s := f.Variants[0]
-	o, err := s.Run(sim.Options{Seed: 1})
-	if err != nil || len(s.Measures) < 2 {
-		t.Fatal(err, s.Measures)
+	return s
+}
+
+func TestRunRefusesAComputedScenario(t *testing.T) {
+	o, err := stripes(t).Run(sim.Options{Seed: 1})
+	if o != nil || err == nil || !strings.Contains(err.Error(), "package nines/experiments/run") {
+		t.Errorf("got %v and the error %v", o, err)
 	}
-	for _, m := range s.Measures {
-		for _, q := range []experiments.Quantity{m.Evaluate(o), m.Evaluate(o.During(0, 1)), s.Evaluate(m, o)} {
-			if !q.Missing {
-				t.Errorf("%s is %+v", m.Text, q)
+}
+
+// The lab shows such a world.
+func TestTheWorldOfAComputedScenarioHasNoValues(t *testing.T) {
+	s := stripes(t)
+	all := slices.Concat(s.Measures, []experiments.Expression{s.Expectations[0].Expression, s.Expectations[1].Expression})
+	for _, w := range []*experiments.World{s.Build(sim.Options{Seed: 1}), s.Start(sim.Options{Seed: 1})} {
+		err := w.Engine.Run(s.Window.End())
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := w.Observe()
+		for _, m := range all {
+			for _, q := range []experiments.Quantity{m.Measure.Evaluate(o, m.Args), m.Evaluate(o), m.Evaluate(o.During(0, 1)), s.Evaluate(m, o)} {
+				if !q.Missing {
+					t.Errorf("%s is %+v", m.Text, q)
+				}
 			}
 		}
+		w.Engine.Close()
 	}
 }
 

@@ -6,6 +6,6 @@
 //	                ──▶ run     calls Compute once for each point, and makes metrics of its values
 //	                ──▶ year    names the Settings that select the computation, if it has no estimate itself
 //
-// The run of such a scenario has no events and no quantities. Its digest is that of the values, and
-// it carries their caveats. A results folder keeps the values in its summary.
+// Scenario.Run refuses such a scenario. Its run.Run has no events and no quantities. Its digest is that
+// of the values, and it carries their caveats. A results folder keeps the values in its summary.
 package computed
