@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"nines/experiments/internal/platform/forbidden"
 )
 
 // Recorded values make a scenario large, not complicated. So the texts of a
@@ -94,7 +96,7 @@ func quotedFile(line string) (head, text string, ok bool) {
 }
 
 // isBinary tells whether a text can only be that of a recorded file.
-func isBinary(text string) bool { return strings.ContainsFunc(text, isForbidden) }
+func isBinary(text string) bool { return strings.ContainsFunc(text, forbidden.Rune) }
 
 // putBack gives the files of a document their texts again.
 func putBack(root *Node, texts map[int]string) *Error {

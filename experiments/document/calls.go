@@ -7,7 +7,7 @@ const (
 	marks = ",:#[]{}"
 	// firstHidden stands for the first of the marks while it is hidden, the
 	// next character for the second, and so on. Unicode reserves them for use
-	// within a program; isForbidden keeps them out of documents.
+	// within a program; forbidden.Rune keeps them out of documents.
 	firstHidden = '\ufdd0'
 )
 

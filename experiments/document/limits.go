@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"nines/experiments/internal/platform/forbidden"
 	"nines/sim/charset"
 )
 
@@ -44,7 +45,7 @@ func decode(name string, raw []byte, rawMax int) (src *source, files map[int]str
 			case r == utf8.RuneError && 0 <= comment && comment < j: // if it is in a value after all, treeBuilder.text refuses it
 			case r == utf8.RuneError:
 				return nil, nil, notUTF8(at)
-			case isForbidden(r):
+			case forbidden.Rune(r):
 				return nil, nil, newError(at, fmt.Sprintf("character %U is not allowed in a document", r), "")
 			}
 		}
@@ -75,29 +76,9 @@ func isASCII(n *Node) bool {
 // others wrote is printed so.
 func Printable(text string) string {
 	return strings.Map(func(r rune) rune {
-		if isForbidden(r) {
+		if forbidden.Rune(r) {
 			return utf8.RuneError
 		}
 		return r
 	}, text)
-}
-
-// isForbidden reports control characters, line ends that only some programs
-// see, marks that reorder what a reader sees, characters that Unicode reserves
-// for use within programs, and the mark of undecodable text. A line feed and a
-// tab are none of them.
-func isForbidden(r rune) bool {
-	switch {
-	case r == '\n' || r == '\t':
-		return false
-	case r < 0x20 || 0x7f <= r && r <= 0x9f: // C0, DEL and C1, NEL among them
-		return true
-	case r == 0x2028 || r == 0x2029: // line and paragraph separators
-		return true
-	case 0x202a <= r && r <= 0x202e || 0x2066 <= r && r <= 0x2069: // bidirectional overrides
-		return true
-	case 0xfdd0 <= r && r <= 0xfdef: // noncharacters, which hideCalls uses
-		return true
-	}
-	return r == 0xfeff || r == utf8.RuneError
 }

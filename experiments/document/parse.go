@@ -8,6 +8,8 @@ import (
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v4"
+
+	"nines/experiments/internal/platform/forbidden"
 )
 
 // Document is a parsed text.
@@ -248,7 +250,7 @@ func (b *treeBuilder) text(n *yaml.Node, flow, isFile bool) string {
 	text := reveal(n.Value)
 	if strings.ContainsRune(text, utf8.RuneError) && (!isFile || n.Style != yaml.DoubleQuotedStyle || strings.ContainsRune(b.source.line(n.Line), utf8.RuneError)) {
 		b.found = append(b.found, notUTF8(b.source.at(n.Line, n.Column)))
-	} else if i := strings.IndexFunc(text, isForbidden); i >= 0 && !isFile {
+	} else if i := strings.IndexFunc(text, forbidden.Rune); i >= 0 && !isFile {
 		r, _ := utf8.DecodeRuneInString(text[i:])
 		b.failf(n, "character %U is not allowed in a document", r)
 	}

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"nines/experiments/internal/platform/forbidden"
 )
 
 // plainText is what a text without quotes looks like: it begins like a word or
@@ -56,5 +58,5 @@ func isBalanced(text string) bool {
 func isBlockText(text string) bool {
 	body := strings.TrimSuffix(text, "\n")
 	return strings.Contains(text, "\n") && strings.Trim(body, " \n") == body && body != "" &&
-		!strings.Contains(body, " \n") && !strings.ContainsFunc(text, func(r rune) bool { return r == '\t' || isForbidden(r) })
+		!strings.Contains(body, " \n") && !strings.ContainsFunc(text, func(r rune) bool { return r == '\t' || forbidden.Rune(r) })
 }

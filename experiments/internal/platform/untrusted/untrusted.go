@@ -9,8 +9,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
-	"nines/experiments/document"
+	"nines/experiments/internal/platform/forbidden"
 )
 
 // Readable demands a regular file. Ask before a file is opened, because to open a pipe may take
@@ -53,7 +54,7 @@ var characters = regexp.MustCompile(`\\(u[0-9a-fA-F]{4}|.)|[^\x00-\x7e]`)
 func PrintableJSON(raw []byte) []byte {
 	return characters.ReplaceAllFunc(raw, func(character []byte) []byte {
 		var text string
-		if json.Unmarshal(slices.Concat([]byte{'"'}, character, []byte{'"'}), &text) == nil && document.Printable(text) != text {
+		if json.Unmarshal(slices.Concat([]byte{'"'}, character, []byte{'"'}), &text) == nil && strings.ContainsFunc(text, forbidden.Rune) {
 			return []byte("\ufffd")
 		}
 		return character
