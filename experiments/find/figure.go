@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/judge"
-	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/platform/spread"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -154,9 +154,9 @@ func (g Goal) chooseScales(f *plots.Curve) {
 	for _, point := range f.Lines[0].Points {
 		along, measured = append(along, point.X), append(measured, point.Y.Value)
 	}
-	f.X.Scale = chart.ScaleOf(along)
+	f.X.Scale = spread.Scale(along)
 	if !g.Expression.Unit().Percent() {
-		f.Y.Scale = chart.ScaleOf(append(measured, g.Value))
+		f.Y.Scale = spread.Scale(append(measured, g.Value))
 	}
 }
 

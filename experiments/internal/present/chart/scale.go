@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/spread"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/plots"
 	"nines/sim/dist"
@@ -13,10 +14,8 @@ import (
 
 // What decides the scale of an axis.
 const (
-	wide          = 20          // a factor between positive values from which on logarithms suit them
-	wideBesideNil = wide * wide // the same if some values are 0, which logarithms must set apart
-	tensOfPercent = 0.2         // a difference of shares from which on equal steps suit them
-	oneNine       = 0.1         // shares that fail
+	tensOfPercent = 0.2 // a difference of shares from which on equal steps suit them
+	oneNine       = 0.1 // shares that fail
 	twoNines      = 0.01
 )
 
@@ -33,36 +32,12 @@ func chosen(own string, r axes.Range, suited plots.Scale) plots.Scale {
 	return suited
 }
 
-// span returns the least and the largest of the numbers above 0, and whether some are not above it.
-func span(numbers []float64) (least, most float64, hasOthers bool) {
-	least = math.Inf(1)
-	for _, v := range numbers {
-		if v > 0 && !math.IsInf(v, 1) {
-			least, most = min(least, v), max(most, v)
-		}
-		hasOthers = hasOthers || v <= 0
-	}
-	return least, most, hasOthers
-}
-
-// areWide tells whether equal factors tell some numbers apart better than equal steps.
-func areWide(numbers []float64) bool {
-	least, most, hasOthers := span(numbers)
-	if slices.ContainsFunc(numbers, func(v float64) bool { return v < 0 }) {
-		return false
-	}
-	if hasOthers {
-		return most >= least*wideBesideNil
-	}
-	return most >= least*wide*(1-1e-9)
-}
-
 // areMostlyTiny tells whether equal steps would show nearly all of some shares as 0, although they
 // differ by decades.
 func areMostlyTiny(shares []float64) bool {
 	positive := slices.DeleteFunc(slices.Clone(shares), func(v float64) bool { return v <= 0 })
 	tiny := slices.DeleteFunc(slices.Clone(positive), func(v float64) bool { return v > twoNines })
-	least, most, _ := span(tiny)
+	least, most, _ := spread.Span(tiny)
 	return 4*len(tiny) >= 3*len(positive) && most >= 100*least
 }
 
@@ -73,12 +48,12 @@ func scaleOfShares(shares, failing []float64) plots.Scale {
 		return plots.Linear
 	}
 	isSpread := slices.Max(shares)-slices.Min(shares) >= tensOfPercent
-	least, most, somePerfect := span(failing)
+	least, most, somePerfect := spread.Span(failing)
 	differAboveOneNine := most <= oneNine && most >= 2*least && !somePerfect
 	switch {
 	case isSpread && areMostlyTiny(failing), !isSpread && (least <= twoNines || differAboveOneNine):
 		return plots.Nines
-	case isSpread && areMostlyTiny(shares), !isSpread && areWide(shares):
+	case isSpread && areMostlyTiny(shares), !isSpread && spread.AreWide(shares):
 		return plots.Logarithmic
 	}
 	return plots.Linear
@@ -123,9 +98,9 @@ func growByFactors(numbers []float64) bool {
 	}
 	gain := dist.Log(factor) / dist.Log(most/least) / (step / (most - least))
 	if hasZero {
-		return areWide(numbers) && gain >= 2
+		return spread.AreWide(numbers) && gain >= 2
 	}
-	return gain >= 2 || areWide(numbers) && gain >= 0.5
+	return gain >= 2 || spread.AreWide(numbers) && gain >= 0.5
 }
 
 // factorOf is what values are multiplied by in a figure: shares are drawn in per cent.
@@ -217,7 +192,7 @@ func (s *Style) scaled(q Quantity, all []plots.Estimate, view experiments.AxisVi
 		a.factor = 1
 	case q.Dimension == axes.Share:
 		unit = "%"
-		if _, most, _ := span(named); most >= 0.5 && a.Scale == plots.Linear {
+		if _, most, _ := spread.Span(named); most >= 0.5 && a.Scale == plots.Linear {
 			a.High = 100 // the wall that such shares are seen against
 		}
 	}
@@ -282,13 +257,5 @@ func (q Quantity) suitedScale(r axes.Range, named, failing []float64) plots.Scal
 		}
 		return scaleOfShares(shown, rest)
 	}
-	return ScaleOf(shown)
-}
-
-// ScaleOf returns the scale that suits some numbers that are not shares.
-func ScaleOf(numbers []float64) plots.Scale {
-	if areWide(numbers) {
-		return plots.Logarithmic
-	}
-	return plots.Linear
+	return spread.Scale(shown)
 }
