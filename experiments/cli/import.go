@@ -15,7 +15,6 @@ import (
 	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/internal/platform/untrusted"
 	"nines/experiments/internal/present"
-	"nines/experiments/run"
 	"nines/sim"
 
 	"github.com/spf13/cobra"
@@ -200,7 +199,7 @@ func includesFile(paths []string, name string) bool {
 func (m *importing) check(made *importer.Import) (refused string, err error) {
 	stop := m.catchInterrupts()
 	defer stop.release()
-	err = made.Check(m.registry, run.Options{Seed: 1, Interrupted: stop.wanted})
+	err = made.Check(m.registry, sim.Options{Seed: 1, Interrupted: stop.wanted})
 	if err != nil && (!errors.Is(err, sim.ErrInterrupted) || m.interrupt.raised()) {
 		m.code = Undecided
 		m.printWarnings(inWords(err))

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/sim"
 )
 
@@ -80,7 +80,7 @@ type Refusal string
 func (r Refusal) Error() string { return string(r) }
 
 // HasRisks tells whether a fault of the scenario has a rate.
-func HasRisks(s *experiments.Scenario) bool { return slices.ContainsFunc(s.Faults, modes.IsRisk) }
+func HasRisks(s *experiments.Scenario) bool { return slices.ContainsFunc(s.Faults, faultrate.Has) }
 
 // public returns an error of the trials as the callers of this package know it.
 func public(err error) error {

@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/plan"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/sim"
 )
 
@@ -56,8 +56,8 @@ func withoutRates(s *experiments.Scenario) string {
 		}
 	}
 	for _, f := range s.Faults {
-		fmt.Fprintln(h, f.Name, modes.IsRisk(f), f.Off(), f.Life != nil)
-		if modes.IsRisk(f) || f.Follows != "" {
+		fmt.Fprintln(h, f.Name, faultrate.Has(f), f.Off(), f.Life != nil)
+		if faultrate.Has(f) || f.Follows != "" {
 			f.Life, f.Every, f.Mend, f.Lasts, f.Together, f.Chance = nil, nil, nil, false, 0, nil
 			f.Availability = 0
 		}

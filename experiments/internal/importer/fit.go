@@ -13,7 +13,6 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/experiments/run"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -62,7 +61,7 @@ const Fits, Differs, Undecided = "fits", "differs", "undecided"
 
 // Check simulates the scenario once, without faults or variants, and stores the comparison with the traces in
 // out.Fit. It also warns about loads whose requests fail. It returns an error if the scenario cannot be run.
-func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
+func (out *Import) Check(reg *experiments.Registry, o sim.Options) error {
 	if out.invalid != nil {
 		return out.invalid
 	}
@@ -104,14 +103,14 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if err != nil {
 		return err
 	}
-	o.Replications = 1 // one run, with one seed
-	result, err := run.Execute(file, o)
+	s := file.Variants[0]
+	seen, err := s.Run(o)
 	if err != nil {
 		return err
 	}
 	quantities := map[string]experiments.Quantity{}
-	for i, m := range file.Variants[0].Measures {
-		quantities[m.Text] = result.Runs[0].Quantities[i]
+	for _, m := range s.Measures {
+		quantities[m.Text] = s.Evaluate(m, seen)
 	}
 	for _, e := range entries {
 		if texts := e.measures(); e.Requests > 0 {

@@ -17,12 +17,13 @@ import (
 	"nines/experiments/internal/importer"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim"
 	"nines/sim/tier"
 )
 
 func checked(t *testing.T, made *importer.Import) []importer.Fit {
 	t.Helper()
-	if err := made.Check(systems.Builtin(), run.Options{Seed: 1}); err != nil {
+	if err := made.Check(systems.Builtin(), sim.Options{Seed: 1}); err != nil {
 		t.Fatal(err)
 	}
 	return made.Fit

@@ -12,11 +12,11 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/importer/workload"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -148,7 +148,7 @@ func (j *job) finish(m *model, kinds workload.Kinds) attempt {
 	out.Notes = append([]string{}, slices.Concat(j.notes(), m.Notes, m.notes)...)
 	out.Guesses = d.guessesIn(tree)
 	out.Unknown = m.unknowableProperties()
-	hasFailureRates := out.file != nil && slices.ContainsFunc(out.file.Scenarios()[0].Faults, modes.IsRisk)
+	hasFailureRates := out.file != nil && slices.ContainsFunc(out.file.Scenarios()[0].Faults, faultrate.Has)
 	if !hasFailureRates {
 		out.Unknown = append(out.Unknown, "failure rates")
 	}

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present/layout"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim"
@@ -38,8 +39,8 @@ func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
 	t := layout.Table{Columns: []string{v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("Break-even rate")}}
 	for _, f := range s.Faults {
-		followsRisk := f.Follows != "" && !f.Off() && modes.IsRisk(*s.Fault(f.Follows))
-		if !modes.IsRisk(f) && !followsRisk {
+		followsRisk := f.Follows != "" && !f.Off() && faultrate.Has(*s.Fault(f.Follows))
+		if !faultrate.Has(f) && !followsRisk {
 			continue
 		}
 		var lasts layout.Cell

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/systems"
 	"nines/sim/tier"
 )
@@ -20,7 +21,7 @@ func tableOf(faults string) *Table {
 	}
 	o := Options{Drawer: Drawer{Scenario: file.Variants[0]}, Seed: 1, Ripens: experiments.Endless}
 	for i := range o.Scenario.Faults {
-		if f := &o.Scenario.Faults[i]; IsRisk(*f) {
+		if f := &o.Scenario.Faults[i]; faultrate.Has(*f) {
 			r := NewRisk(f, 1)
 			if f.Target.Each || f.Target.Rolling {
 				r = NewRisk(f, 5)

@@ -71,12 +71,6 @@ func NewRisk(f *experiments.Fault, turns int64) *Risk {
 	return r
 }
 
-// IsRisk tells whether a fault has a rate.
-func IsRisk(f experiments.Fault) bool {
-	_, wild := f.Harm.(experiments.Monkey)
-	return (f.Life != nil || f.Every != nil) && f.Until == 0 && !wild && !f.Off()
-}
-
 // Planned tells whether the risk strikes at fixed hours.
 func (r *Risk) Planned() bool { return r.Periodic() && !r.Unphased }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/nodes"
 )
 
@@ -13,7 +13,7 @@ import (
 func HasRisk(s *experiments.Scenario) bool { return len(risks(s)) > 0 }
 
 func risks(s *experiments.Scenario) []experiments.Fault {
-	return slices.DeleteFunc(slices.Clone(s.Faults), func(f experiments.Fault) bool { return !modes.IsRisk(f) })
+	return slices.DeleteFunc(slices.Clone(s.Faults), func(f experiments.Fault) bool { return !faultrate.Has(f) })
 }
 
 // MayAim tells whether a fault may mean a system. The loss of a path, or of a whole site or zone, does not.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 )
@@ -21,7 +21,7 @@ func (s *Stage) findOperator(w *experiments.World) {
 	}
 	for i := range s.Scenario.Faults {
 		f := &s.Scenario.Faults[i]
-		if can, chance := operator.Ends(f); can && (modes.IsRisk(*f) || f.Follows != "") {
+		if can, chance := operator.Ends(f); can && (faultrate.Has(*f) || f.Follows != "") {
 			if s.Mistakes == nil {
 				s.Mistakes = make(map[*experiments.Fault]float64)
 			}

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
@@ -32,7 +33,7 @@ func (s *Stage) findRisks() error {
 			return refuse("no time can be skipped in system %q, because %s. Simulate the whole year: use nines run, with measure: {to: 1y} and a reduced load or none", p.Name, r.Restless())
 		}
 	}
-	if !slices.ContainsFunc(s.Scenario.Faults, modes.IsRisk) {
+	if !slices.ContainsFunc(s.Scenario.Faults, faultrate.Has) {
 		if i := slices.IndexFunc(s.Scenario.Faults, func(f experiments.Fault) bool { return f.Off() && (f.Life != nil || f.Every != nil) }); i >= 0 {
 			return refuse("the fault %q is switched off, and no other has a rate, so yearly downtime cannot be estimated", s.Scenario.Faults[i].Name)
 		}
@@ -84,7 +85,7 @@ func (s *Stage) findRisks() error {
 
 // counts tells whether a fault is a risk, or follows one.
 func (s *Stage) counts(f *experiments.Fault) bool {
-	return modes.IsRisk(*f) || f.Follows != "" && !f.Off() && modes.IsRisk(*s.Scenario.Fault(f.Follows))
+	return faultrate.Has(*f) || f.Follows != "" && !f.Off() && faultrate.Has(*s.Scenario.Fault(f.Follows))
 }
 
 // remarkOnSpared names the systems that no fault with a rate may target, because a reader takes the answer

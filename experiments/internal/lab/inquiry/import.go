@@ -9,7 +9,7 @@ import (
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/run"
+	"nines/sim"
 )
 
 // Imported is a scenario made of traces and manifests, with what nines import says of it.
@@ -38,7 +38,7 @@ func Import(files []input.File, reg *experiments.Registry) (Imported, error) {
 		return Imported{}, err
 	}
 	refused := ""
-	if err := made.Check(reg, run.Options{Seed: seed, Workers: workers}); err != nil {
+	if err := made.Check(reg, sim.Options{Seed: seed}); err != nil {
 		refused = err.Error()
 	}
 	answer := present.NewImported("", "", refused, made)
