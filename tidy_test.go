@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"regexp"
@@ -15,6 +16,9 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/rogpeppe/go-internal/txtar"
+
+	"nines/experiments/testdata/layers"
 	"nines/sim/determinism"
 	"nines/sim/tier"
 )
@@ -40,6 +44,46 @@ var topLevel = []string{
 // deterministic are the directories that the determinism contract binds, and
 // two that keep it because their results are promised to the bit.
 var deterministic = []string{"sim", "network", "nodes", "workloads", "experiments/stats", "experiments/systems/internal/stripes"}
+
+// layerTable has the layers of experiments, from the bottom up. A package may import its own layer and
+// the earlier ones. A folder includes all below it, except for what is listed by itself.
+var layerTable = []layers.Layer{
+	{"helpers", "internal/platform"},
+	{"model", "experiments param document formula stats internal/scenarios internal/verdicts internal/course"},
+	{"vocabulary", "systems faults measures policies library internal/vocabulary"},
+	{"reading", "decode internal/importer internal/schema"},
+	{"running", "run trace recording internal/judge"},
+	{"analysis", "year find hunt compare validate internal/failure"},
+	{"answers", "results replay internal/answer"},
+	{"wording", "report figures page internal/present"},
+	{"front ends", "cli scenariotest internal/lab internal/cluster internal/testsupport internal/course/grade internal/course/handin internal/course/tutorial"},
+}
+
+// exceptions are imports of a later layer. Each is forced by exported names, which a release promises.
+var exceptions = []layers.Exception{
+	{"compare", "report", "Comparison.Write takes a report.Style, and the JSON has types of report"},
+	{"find", "report", "fields such as Candidate.Collapse and Estimate.Why hold finished sentences"},
+	{"validate", "report page", "WritePage writes a page, Claim.Texts words numbers, and Document has types of report"},
+	{"internal/answer", "report", "the stored formats share report.Seed, report.Coordinates and report's units with those of runs"},
+	{"results", "report figures page internal/present/language internal/present/tidy", "Folder.Finish writes the page, the figures and the tables, and Manifest has types of report"},
+}
+
+// usesOnly holds some packages to less than their layer allows. So the model, the decoder and the judge
+// know no kind, fault or measure by name, and faults and measures know no kind.
+var usesOnly = map[string]string{
+	"experiments":                  "document param stats internal/verdicts/caveat internal/scenarios/circles internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/trigger",
+	"faults":                       "experiments param",
+	"measures":                     "experiments internal/vocabulary/contract internal/vocabulary/fates",
+	"internal/vocabulary/contract": "experiments internal/verdicts/caveat internal/scenarios/trigger",
+	"internal/vocabulary/fates":    "experiments internal/vocabulary/contract",
+	"internal/judge":               "experiments stats internal/vocabulary/contract internal/vocabulary/fates internal/verdicts/caveat internal/scenarios/trigger",
+	"decode": `experiments document param formula policies internal/course internal/vocabulary/contract internal/vocabulary/fates internal/vocabulary/product
+		internal/verdicts/caveat internal/verdicts/computed
+		internal/scenarios/activity internal/scenarios/axes internal/scenarios/curve internal/scenarios/mistake internal/scenarios/schedule`,
+	"systems/...": `experiments param stats systems/... faults measures policies internal/vocabulary/contract internal/vocabulary/fates
+		internal/verdicts/caveat internal/verdicts/computed
+		internal/scenarios/circles internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/schedule internal/scenarios/trigger`,
+}
 
 // mayImport says what the non-test code of a package may import besides the
 // standard library; the longest matching package counts. "x/..." is x and all
@@ -68,18 +112,9 @@ var mayImport = map[string][]string{
 	"experiments/internal/platform/host": {"golang.org/x/sys/..."},
 	// Only its adapter knows the library.
 	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "nodes/view", "nodes/internal/logrow", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
-	// The model of a scenario knows no system, fault or measure by name, and only
-	// the list of kinds knows the kinds; these may use each other's messages.
-	"experiments":                              without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/mistake"),
-	"experiments/decode":                       without(experimentsImport, "experiments/...", "experiments", "experiments/document", "experiments/param", "experiments/policies", "experiments/formula", "experiments/internal/scenarios/axes", "experiments/internal/scenarios/curve", "experiments/internal/scenarios/activity", "experiments/internal/scenarios/schedule", "experiments/internal/course", "experiments/internal/vocabulary/contract", "experiments/internal/vocabulary/fates", "experiments/internal/vocabulary/product", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/mistake", "experiments/internal/verdicts/computed"),
-	"experiments/faults":                       without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
-	"experiments/measures":                     without(experimentsImport, "experiments/...", "experiments", "experiments/internal/vocabulary/contract", "experiments/internal/vocabulary/fates"),
-	"experiments/internal/judge":               without(experimentsImport, "experiments/...", "experiments", "experiments/internal/scenarios/trigger", "experiments/stats", "experiments/internal/verdicts/caveat", "experiments/internal/vocabulary/contract", "experiments/internal/vocabulary/fates"),
-	"experiments/internal/vocabulary/contract": without(experimentsImport, "experiments/...", "experiments", "experiments/internal/scenarios/trigger", "experiments/internal/verdicts/caveat"),
-	"experiments/internal/vocabulary/fates":    without(experimentsImport, "experiments/...", "experiments", "experiments/internal/vocabulary/contract"),
-	"experiments/systems/...":                  without(experimentsImport, "experiments/...", "experiments", "experiments/stats", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/vocabulary/contract", "experiments/internal/vocabulary/fates", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/scenarios/mistake", "experiments/internal/verdicts/computed"),
-	"experiments/...":                          experimentsImport,
-	"experiments/cli":                          append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
+	// Within experiments, layerTable decides.
+	"experiments/...": experimentsImport,
+	"experiments/cli": append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
 	// Manifests have several documents and tags, which a scenario may not have.
 	"experiments/internal/importer/manifests": append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/internal/importer/yamltree":  append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
@@ -101,11 +136,6 @@ var experimentsImport = []string{
 	"sim/...", "network/...", "nodes/...", "workloads/...", "plots/...", "experiments/...",
 	"gonum.org/v1/gonum/...", "github.com/google/btree", "github.com/HdrHistogram/hdrhistogram-go",
 	"github.com/jedib0t/go-pretty/v6/...", "golang.org/x/term",
-}
-
-// without returns a list of imports with others in the place of one.
-func without(list []string, one string, others ...string) []string {
-	return append(slices.DeleteFunc(slices.Clone(list), func(name string) bool { return name == one }), others...)
 }
 
 // house is a tree with its Go files read.
@@ -167,7 +197,7 @@ var houseRules = []struct {
 	name string
 	rule houseRule
 }{
-	{"top level", strangers}, {"imports", directions}, {"length", lengths}, {"distribution", distribution},
+	{"top level", strangers}, {"imports", directions}, {"layers", layering}, {"length", lengths}, {"distribution", distribution},
 	{"documentation", documentation}, {"unfinished", unfinished}, {"determinism", contract},
 }
 
@@ -221,12 +251,12 @@ func directions(h *house) (complaints []string) {
 		}
 		for _, spec := range f.syntax.Imports {
 			name, err := strconv.Unquote(spec.Path.Value)
-			banned := slices.ContainsFunc(mayNotImport[f.dir], func(pattern string) bool { return covers(pattern, name) })
+			banned := slices.ContainsFunc(mayNotImport[f.dir], func(pattern string) bool { return layers.Covers(pattern, name) })
 			if err != nil || h.isStandard(name) && !banned {
 				continue
 			}
 			own := strings.TrimPrefix(name, h.module+"/")
-			if banned || !slices.ContainsFunc(allowed, func(pattern string) bool { return covers(pattern, own) }) {
+			if banned || !slices.ContainsFunc(allowed, func(pattern string) bool { return layers.Covers(pattern, own) }) {
 				complaints = append(complaints, fmt.Sprintf("%v: %s may not import %s", h.fset.Position(spec.Pos()), f.dir, own))
 			}
 		}
@@ -239,7 +269,7 @@ func directions(h *house) (complaints []string) {
 func importsOf(dir string) (allowed []string, known bool) {
 	best := ""
 	for pattern := range mayImport {
-		if covers(pattern, dir) && specific(pattern) > specific(best) {
+		if layers.Covers(pattern, dir) && specific(pattern) > specific(best) {
 			best = pattern
 		}
 	}
@@ -255,15 +285,23 @@ func specific(pattern string) int {
 	return 2*len(pattern) + 1
 }
 
-func covers(pattern, name string) bool {
-	root, below := strings.CutSuffix(pattern, "/...")
-	return name == root || below && strings.HasPrefix(name, root+"/")
-}
-
 // isStandard reports whether the import path is the standard library's.
 func (h *house) isStandard(name string) bool {
 	first, _, _ := strings.Cut(name, "/")
 	return first != h.module && !strings.Contains(first, ".")
+}
+
+// layering complains about a package of experiments without a layer, an import that the tables forbid,
+// an exception that is not needed, folders of experiments/internal that import each other, and a
+// README that shows other tables.
+func layering(h *house) []string {
+	files := make(map[string]*ast.File)
+	for _, f := range h.files {
+		if !f.isTest {
+			files[f.name] = f.syntax
+		}
+	}
+	return layers.Rules{Layers: layerTable, Exceptions: exceptions, UsesOnly: usesOnly}.Check(h, h.module, files)
 }
 
 // lengths complains about functions and files that are too long to be read in
@@ -397,89 +435,61 @@ func (h *house) codePerComment() float64 {
 	return float64(code) / float64(max(comment, 1))
 }
 
-// tidyHouse is a small tree that breaks no rule.
-func tidyHouse() fstest.MapFS {
-	tree := fstest.MapFS{}
-	for name, text := range map[string]string{
-		"go.mod":     "module nines\n",
-		".gitignore": "/results/\n/nines\n*.prof\n",
-		"README.md":  "# nines\n",
-		"main.go":    "// Command nines runs experiments.\npackage main\n\nimport \"nines/experiments/cli\"\n\nfunc main() { cli.Main() }\n",
-		"nines":      "\x7fELF", "cpu.prof": "", "results/x/manifest.json": "{}",
-		"sim/doc.go":                "// Package sim is the engine.\npackage sim\n\ntype Time int64\n",
-		"sim/sim_test.go":           "package sim_test\n\nimport \"pgregory.net/rapid\"\n\nfunc Example() {\n\t// Output:\n}\n\nvar _ = rapid.Check\n",
-		"sim/testdata/x.go":         "package broken; import \"os\"; var _ = TO" + "DO",
-		"experiments/cli/doc.go":    "// Package cli reads flags.\npackage cli\n\nimport \"github.com/spf13/pflag\"\n\nfunc Main() { pflag.Parse() }\n",
-		"experiments/cli/x_test.go": "package cli\n\nfunc ExampleMain() {\n\t// Output:\n}\n",
-	} {
-		tree[name] = &fstest.MapFile{Data: []byte(text)}
-	}
-	return tree
+// A breach is some files that, put into a tidy house, make a rule complain. One without a complaint breaks none.
+type breach struct {
+	rule, complaint string
+	files           fstest.MapFS
 }
 
-// long is the body of a function with that many lines.
-func long(lines int) string { return "{" + strings.Repeat("\n", lines-1) + "}\n" }
+var repeatedLine = regexp.MustCompile(`(?m)^(\d+) times:(.*\n)`)
 
-// breaches are files that, put into a tidy house, break one rule each.
-var breaches = []struct{ rule, file, text, complaint string }{
-	{"", "README.md", "# nines, a laboratory\n", ""},
-	{"top level", "util/util.txt", "", "util does not belong"},
-	{"top level", "helpers.go", "package main\n", "helpers.go does not belong"},
-	{"imports", "sim/a.go", "package sim\n\nimport _ \"nines/sim/dist\"\n", "sim/a.go:3:8: sim may not import sim/dist"},
-	{"imports", "sim/a.go", "package sim\n\nimport _ \"pgregory.net/rapid\"\n", "sim may not import pgregory.net/rapid"},
-	{"imports", "sim/dist/a.go", "package dist\n\nimport _ \"nines/network\"\n", "sim/dist may not import network"},
-	{"imports", "sim/determinism/a.go", "package determinism\n\nimport _ \"nines/sim\"\n", "may not import sim"},
-	{"imports", "network/a.go", "package network\n\nimport _ \"nines/nodes\"\n", "network may not import nodes"},
-	{"imports", "nodes/a.go", "package nodes\n\nimport _ \"nines/nodes/raft\"\n", "nodes may not import nodes/raft"},
-	{"imports", "nodes/disk/a.go", "package disk\n\nimport _ \"nines/nodes\"\n", "nodes/disk may not import nodes"},
-	{"imports", "nodes/raft/a.go", "package raft\n\nimport _ \"nines/workloads/history\"\n", "nodes/raft may not import workloads/history"},
-	{"imports", "nodes/raft/a.go", "package raft\n\nimport _ \"nines/experiments\"\n", "nodes/raft may not import experiments"},
-	{"imports", "workloads/a.go", "package workloads\n\nimport _ \"nines/nodes/raft\"\n", "workloads may not import nodes/raft"},
-	{"imports", "workloads/check/a.go", "package check\n\nimport _ \"nines/nodes\"\n", "workloads/check may not import nodes"},
-	{"imports", "plots/a.go", "package plots\n\nimport _ \"nines/experiments/stats\"\n", "plots may not import experiments/stats"},
-	{"imports", "experiments/a.go", "package experiments\n\nimport _ \"go.yaml.in/yaml/v4\"\n", "experiments may not import go.yaml.in/yaml"},
-	{"imports", "experiments/a.go", "package experiments\n\nimport _ \"nines/experiments/faults\"\n", "experiments may not import experiments/faults"},
-	{"imports", "experiments/faults/a.go", "package faults\n\nimport _ \"nines/experiments/systems/raid\"\n", "experiments/faults may not import experiments/systems/raid"},
-	{"imports", "experiments/run/a.go", "package run\n\nimport _ \"github.com/spf13/pflag\"\n", "experiments/run may not import github.com/spf13/pflag"},
-	{"imports", "experiments/internal/present/a.go", "package present\n\nimport _ \"os\"\n", "present may not import os"},
-	{"imports", "experiments/internal/present/a.go", "package present\n\nimport _ \"github.com/spf13/cobra\"\n", "present may not import github.com/spf13/cobra"},
-	{"imports", "main.go", "package main\n\nimport _ \"nines/sim\"\n", ". may not import sim"},
-	{"imports", "helpers/a.go", "package helpers\n", "the map has no package helpers"},
-	{"length", "sim/a.go", "package sim\n\nfunc f() " + long(71), "sim/a.go:3:1: f has 71 lines, 70 at most"},
-	{"length", "sim/a_test.go", "package sim\n\nfunc f() " + long(71), "f has 71 lines"},
-	{"length", "sim/a.go", "package sim\n" + strings.Repeat("//\n", 500), "sim/a.go has 501 lines, 500 at most"},
-	{"", "sim/a.go", "package sim\n" + strings.Repeat("\nfunc _() "+long(40), 9), ""},
-	{"distribution", "sim/a.go", "package sim\n\nfunc f() " + long(50), "one function in twenty has 50 lines"},
-	{"documentation", "sim/doc.go", "package sim\n", "sim: no doc.go with a package comment"},
-	{"documentation", "nodes/raft/raft.go", "// Package raft agrees.\npackage raft\n", "nodes/raft: no doc.go"},
-	{"documentation", "sim/sim_test.go", "package sim_test\n\nfunc Example() {}\n", "sim: no Example"},
-	{"documentation", "main.go", "package main\n", ".: no doc.go with a package comment"},
-	{"unfinished", "sim/a.go", "package sim\n\n// TO" + "DO: the rest\n", "sim/a.go:3: TO" + "DO"},
-	{"determinism", "nodes/a.go", "package nodes\n\nimport \"time\"\n\nvar Now = time.Now\n", "nodes/a.go:5:11: clock: time.Now"},
-	{"determinism", "workloads/check/a.go", "package check\n\nfunc f() { go f() }\n", "workloads/check/a.go:3:12: concurrency: go statement"},
+// readBreaches reads the archive, whose head explains its form. The first result is the tidy house.
+func readBreaches(t *testing.T) []breach {
+	archive, err := txtar.ParseFile(".ci/breaches.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	readme, err := os.ReadFile(layers.Readme)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := []breach{{files: fstest.MapFS{layers.Readme: {Data: readme}}}}
+	for _, file := range archive.Files {
+		name, want, beginsBreach := strings.Cut(file.Name, " | ")
+		if beginsBreach {
+			rule, complaint, _ := strings.Cut(want, " | ")
+			all = append(all, breach{rule, complaint, maps.Clone(all[0].files)})
+		}
+		text := repeatedLine.ReplaceAllStringFunc(string(file.Data), func(line string) string {
+			parts := repeatedLine.FindStringSubmatch(line)
+			count, _ := strconv.Atoi(parts[1]) // the pattern admits only digits
+			return strings.Repeat(parts[2], count)
+		})
+		all[len(all)-1].files[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	return all
 }
 
 // TestTidyCatches shows that each rule can fail, and that none fails without
 // reason.
 func TestTidyCatches(t *testing.T) {
-	for _, broken := range breaches {
-		tree := tidyHouse()
-		tree[broken.file] = &fstest.MapFile{Data: []byte(broken.text)}
-		h, err := enter(tree)
+	for _, broken := range readBreaches(t) {
+		h, err := enter(broken.files)
 		if err != nil {
 			t.Fatal(err)
 		}
+		var complaints []string
 		for _, r := range houseRules {
-			if broken.rule != "" && broken.rule != r.name {
-				continue
+			if broken.complaint == "" || broken.rule == r.name {
+				complaints = append(complaints, r.rule(h)...)
 			}
-			complaints := strings.Join(r.rule(h), "\n")
-			switch {
-			case broken.rule == "" && complaints != "":
-				t.Errorf("%s complains about a tidy house: %s", r.name, complaints)
-			case broken.rule == r.name && !strings.Contains(complaints, broken.complaint):
-				t.Errorf("%s, with %s broken: want %q, got %q", r.name, broken.file, broken.complaint, complaints)
-			}
+		}
+		got := strings.Join(complaints, "\n")
+		switch {
+		case broken.complaint == "" && got != "":
+			t.Errorf("complaints about a tidy house: %s", got)
+		case !strings.Contains(got, broken.complaint):
+			t.Errorf("%s: want %q, got %q", broken.rule, broken.complaint, got)
 		}
 	}
 }
