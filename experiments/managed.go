@@ -1,18 +1,15 @@
 package experiments
 
-import "nines/nodes"
-
-// provided are the options of a system that a provider may run.
-type provided interface{ RunByProvider() bool }
+import (
+	"nines/experiments/internal/scenarios/traits"
+	"nines/nodes"
+)
 
 // Managed tells whether a system stands for a provider's service, which outlives any machine and
 // site of the scenario. Only a selector that names the system chooses its machines.
 func (s *Scenario) Managed(system string) bool {
-	if p := s.System(system); p != nil {
-		o, ok := p.Options.(provided)
-		return ok && o.RunByProvider()
-	}
-	return false
+	p := s.System(system)
+	return p != nil && traits.Of(p.Options).Managed
 }
 
 // managed returns the machines of all such systems.

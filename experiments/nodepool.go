@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/scenarios/traits"
 	"nines/nodes"
 )
 
@@ -28,11 +29,7 @@ func (p *Placed) Scheduled() bool {
 func (s *Scenario) OnPool(p *Placed) bool {
 	name, _, _ := strings.Cut(p.On, ".")
 	host := s.System(name)
-	if host == nil {
-		return false
-	}
-	_, isPool := host.Options.(interface{ SharedNodes() })
-	return isPool
+	return host != nil && traits.Of(host.Options).NodePool
 }
 
 // nodeOfRole returns the node of a pool for a machine with a role of its own, or nil if its site has none.

@@ -3,6 +3,8 @@ package experiments
 import (
 	"errors"
 	"slices"
+
+	"nines/experiments/internal/scenarios/traits"
 )
 
 // Rare are the options of a system that can compute how often an event happens which is
@@ -36,10 +38,7 @@ type Odds struct {
 // Computed tells whether a system of the scenario computes its measures without a run, as an hdfs with
 // fidelity: stripes does. Run then refuses it, Build and Start make empty worlds, and only package run has its values.
 func (s *Scenario) Computed() bool {
-	return slices.ContainsFunc(s.Systems, func(p Placed) bool {
-		o, ok := p.Options.(interface{ Computes() bool })
-		return ok && o.Computes()
-	})
+	return slices.ContainsFunc(s.Systems, func(p Placed) bool { return traits.Of(p.Options).Computed })
 }
 
 var errComputed = errors.New("the scenario is computed, not simulated, so a run would observe nothing: get its measures from Execute in package nines/experiments/run")

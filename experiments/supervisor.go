@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/sim"
 )
@@ -37,14 +38,9 @@ func (s *Supervisor) Params() []param.Param {
 func (p *Placed) CommonParams() []param.Param {
 	return []param.Param{{
 		Name: "supervisor", Yields: true, Value: param.MaybeGroup(&p.Supervisor, "start"),
-		Idle: param.Unless(func() bool { return !p.hasKubelets() }, "kubelets restart the pods of a deployed service"),
+		Idle: param.Unless(func() bool { return !traits.Of(p.Options).HasKubelets }, "kubelets restart the pods of a deployed service"),
 		Doc:  "restarts a killed process on the same machine, like Docker's `restart: always`; default: the process stays down until the fault ends",
 	}}
-}
-
-func (p *Placed) hasKubelets() bool {
-	o, ok := p.Options.(interface{ HasKubelets() bool })
-	return ok && o.HasKubelets()
 }
 
 // supervision is a Supervisor at work on one process.
@@ -71,7 +67,7 @@ type hang struct {
 func (w *World) supervise() {
 	for i, built := range w.Systems {
 		p := &w.Scenario.Systems[i]
-		if p.Supervisor == nil || p.hasKubelets() {
+		if p.Supervisor == nil || traits.Of(p.Options).HasKubelets {
 			continue
 		}
 		for _, id := range built.Instance.Members() {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/internal/vocabulary/contract"
@@ -126,7 +127,7 @@ func countsBursts(x experiments.Expectation) string {
 
 // hidesLosses warns that fulfilled looks too good in front of a user's store that does not tell what it loses.
 func hidesLosses(s *experiments.Scenario, p *experiments.Placed) string {
-	_, tells := p.Options.(contract.Promising)
+	tells := traits.Of(p.Options).Promises != nil
 	if tells || !p.Kind.Judgeable() || !slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "fulfilled" }) {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -27,10 +28,7 @@ func (g *loading) crowdTable() []param.Param {
 }
 
 func (g *loading) prioritised() bool {
-	return slices.ContainsFunc(g.scenario.Systems, func(p experiments.Placed) bool {
-		o, ok := p.Options.(interface{ Prioritises() bool })
-		return ok && o.Prioritises()
-	})
+	return slices.ContainsFunc(g.scenario.Systems, func(p experiments.Placed) bool { return traits.Of(p.Options).ShedsByPriority })
 }
 
 // checkSlow reports slow clients that nobody would wait for.
@@ -39,7 +37,7 @@ func (g *loading) checkSlow(f *document.Fields) {
 	if l.Slow == nil || p == nil {
 		return
 	}
-	if _, ok := p.Options.(interface{ ReadsRequests() }); !ok {
+	if !traits.Of(p.Options).WaitsForSlowClients {
 		g.Errorf(f.Get("slow"), "only a service waits for slow clients, and system %q is of kind %s", p.Name, p.Kind.Kind)
 	} else if l.Sending() >= l.Deadline {
 		g.Report(f.Get("slow"), "the clients time out after "+sim.FormatDuration(l.Deadline)+", before they have sent their request", "give the workload a longer deadline")

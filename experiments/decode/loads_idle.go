@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/workloads"
@@ -35,19 +36,16 @@ func (g *loading) idleReads(f *document.Fields) []param.Param {
 	return []param.Param{reads}
 }
 
-// resendless are the options of a system whose clients may never send one request to two machines.
-type resendless interface{ IgnoresPatience() bool }
-
 // idlePatience says why the key patience has no effect, or returns "".
 func (g *loading) idlePatience() string {
 	l, callee := g.load, g.scenario.System(g.load.Calls)
 	if callee == nil || l.Policies.Backup != "" { // the clients of the fallback system may use it
 		return ""
 	}
-	switch options, mayIgnore := callee.Options.(resendless); {
+	switch {
 	case l.Pinned:
 		return "pinned clients never try a second machine"
-	case mayIgnore && options.IgnoresPatience():
+	case traits.Of(callee.Options).IgnoresPatience:
 		return "the clients of " + strconv.Quote(l.Calls) + " do not resend a slow request to another machine"
 	case sendsOnlyWrites(l):
 		return "only reads are resent to another machine, and this workload sends none"

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/sim"
@@ -52,8 +53,7 @@ func selectOnlyPods(s *experiments.Scenario, selectors []experiments.Selector) b
 		if system == nil || strings.HasPrefix(part, "balancer") {
 			return true
 		}
-		o, canBeDeployed := system.Options.(interface{ HasKubelets() bool })
-		return !canBeDeployed || !o.HasKubelets()
+		return !traits.Of(system.Options).HasKubelets
 	})
 }
 

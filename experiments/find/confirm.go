@@ -10,8 +10,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 )
 
@@ -24,27 +24,26 @@ import (
 // refusal is an error that ends one probe, but not the search. A shortcut's effect is Harms if it can
 // only make results worse, and Helps if it can only improve them.
 
-// shortcut is a contract.Shortcut applied to one system: a change to the scenario that starts a run in
+// shortcut is a traits.Shortcut applied to one system: a change to the scenario that starts a run in
 // a state which would otherwise take very long to reach, such as an exhausted quota.
 type shortcut struct {
-	contract.Shortcut
+	traits.Shortcut
 	system string
 	change document.Entry
 }
 
 // addShortcuts applies to p all shortcuts that have the given effect, and reports whether it added
 // any. It never overrides the setting that is being searched.
-func (c *Climb) addShortcuts(p *Probe, effect contract.Effect) (taken bool) {
+func (c *Climb) addShortcuts(p *Probe, effect traits.Effect) (taken bool) {
 	if p.hasShortcut(effect) {
 		return false
 	}
 	for _, system := range p.File.Variants[0].Systems {
-		slow, ok := system.Options.(contract.Slow) // a system that offers shortcuts
-		cannotHelp := effect == contract.Helps && p.bottleneckElsewhere(system.Name)
-		if !ok || cannotHelp {
+		cannotHelp := effect == traits.Helps && p.bottleneckElsewhere(system.Name)
+		if cannotHelp {
 			continue
 		}
-		for _, s := range slow.Shortcuts() {
+		for _, s := range traits.Of(system.Options).Shortcuts {
 			path := "systems." + system.Name + "." + s.Key
 			if s.Effect != effect || path == c.limit.Path {
 				continue
@@ -57,7 +56,7 @@ func (c *Climb) addShortcuts(p *Probe, effect contract.Effect) (taken bool) {
 	return taken
 }
 
-func (p *Probe) hasShortcut(effect contract.Effect) bool {
+func (p *Probe) hasShortcut(effect traits.Effect) bool {
 	return slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == effect })
 }
 
@@ -65,7 +64,7 @@ func (p *Probe) hasShortcut(effect contract.Effect) bool {
 // when a daily quota runs out.
 func hasQuota(s *experiments.Scenario) bool {
 	for _, system := range s.Systems {
-		if slow, ok := system.Options.(contract.Slow); ok && slices.ContainsFunc(slow.Shortcuts(), func(s contract.Shortcut) bool { return s.Effect == contract.Harms }) {
+		if slices.ContainsFunc(traits.Of(system.Options).Shortcuts, func(s traits.Shortcut) bool { return s.Effect == traits.Harms }) {
 			return true
 		}
 	}
@@ -228,7 +227,7 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 // which must drain before a slight excess of load shows.
 func (c *Climb) outlastBurst(p *Probe) {
 	const requestsToDrain = 10_000 // a burst of 100 hides an excess of 1% for this many requests
-	if p.Status == Missed || !p.hasShortcut(contract.Harms) {
+	if p.Status == Missed || !p.hasShortcut(traits.Harms) {
 		return
 	}
 	affordable := p.requests * float64(c.options.Work/quotaDivisor) / float64(max(1, p.work))
@@ -281,11 +280,7 @@ func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now
 // coveredByShortcuts reports whether the slow changes of a system are handled by shortcuts. A probe
 // that missed has already had those that could help, so waiting longer cannot save it.
 func (p *Probe) coveredByShortcuts(system experiments.Placed) bool {
-	slow, ok := system.Options.(contract.Slow)
-	if !ok {
-		return false
-	}
-	return slow.Shortcuts() != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })
+	return traits.Of(system.Options).Shortcuts != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })
 }
 
 // drainMax is the longest that a run may continue after its measured window to let asynchronous

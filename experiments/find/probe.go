@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 	"nines/sim"
@@ -145,7 +145,7 @@ func (c *Climb) firstLength(p *Probe) time.Duration {
 		return time.Microsecond
 	}
 	if c.limit.Path != "" {
-		c.addShortcuts(p, contract.Reveals)
+		c.addShortcuts(p, traits.Reveals)
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
@@ -298,11 +298,11 @@ func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking e
 func (c *Climb) reviseSettings(p *Probe) {
 	switch p.Status {
 	case Met:
-		if c.addShortcuts(p, contract.Harms) {
+		if c.addShortcuts(p, traits.Harms) {
 			p.invalidate()
 		}
 	case Missed:
-		if c.addShortcuts(p, contract.Helps) {
+		if c.addShortcuts(p, traits.Helps) {
 			p.invalidate()
 		}
 	case Undecided:

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
@@ -222,7 +223,7 @@ func (t *bySteadyLoad) refine(work int64) error {
 		switch {
 		case worthDeciding && mayContinue:
 			err = c.look(p)
-		case p.Status != Missed && c.addShortcuts(p, contract.Harms):
+		case p.Status != Missed && c.addShortcuts(p, traits.Harms):
 			p.invalidate()
 		case !p.warmUpKnown:
 			err = c.measureWarmUp(p)

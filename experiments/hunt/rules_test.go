@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -53,9 +54,8 @@ func TestWhichRulesAreJudged(t *testing.T) {
 func TestEveryKindThatCountsLossesPromisesNone(t *testing.T) {
 	registry := systems.Builtin()
 	for _, kind := range registry.Systems {
-		p, ok := kind.New().(contract.Promising)
-		if promises, counts := ok && slices.Contains(p.Promises(), contract.NoLoss), registry.Measure("lost", kind) != nil; counts && !promises {
-			t.Errorf("%s does not promise %s", kind.Kind, contract.NoLoss)
+		if promises, counts := slices.Contains(traits.Of(kind.New()).Promises, traits.NoLoss), registry.Measure("lost", kind) != nil; counts && !promises {
+			t.Errorf("%s does not promise %s", kind.Kind, traits.NoLoss)
 		}
 	}
 }

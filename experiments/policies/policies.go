@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/resilience/breaker"
@@ -95,7 +96,7 @@ func (c *Policies) Check(s *experiments.Scenario, callee string, machines int64)
 		return key, err
 	}
 	if p := s.System(callee); p != nil && c.retry != nil {
-		c.retry.callee, _ = p.Options.(balanced)
+		c.retry.callee = p.Options
 	}
 	switch {
 	case c.budget != nil && c.retry == nil && c.hedge == nil:
@@ -167,11 +168,8 @@ type retries struct {
 	safe   bool
 	avoids bool
 
-	callee balanced // known after the check; nil if it is no service
+	callee experiments.Options // nil before the check
 }
-
-// balanced are the options of a system whose callers may choose the machine of each attempt.
-type balanced interface{ BalancesInCaller() bool }
 
 // failureWords name the bits of ask.Failures, the lowest first.
 var failureWords = []string{"connect", "rejected", "reset", "timeout", "error"}
@@ -185,7 +183,7 @@ func (r *retries) failures() (set ask.Failures) {
 	return set
 }
 
-func (r *retries) canAvoid() bool { return r.callee != nil && r.callee.BalancesInCaller() }
+func (r *retries) canAvoid() bool { return traits.Of(r.callee).BalancesInCaller }
 
 func (r *retries) Params() []param.Param {
 	return []param.Param{

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 )
@@ -71,8 +72,7 @@ func (p *Pool) Settings() *ask.PoolOptions {
 // Check is CheckPool, and notes which keys of the pool have no effect on that system.
 func (p *Pool) Check(s *experiments.Scenario, callee string) error {
 	if system := s.System(callee); system != nil {
-		led, ok := system.Options.(interface{ BindsConnections() bool })
-		p.followsLeader = !ok || !led.BindsConnections()
+		p.followsLeader = !traits.Of(system.Options).BindsConnections
 	}
 	return CheckPool(s, callee)
 }

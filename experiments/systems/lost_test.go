@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -72,7 +73,7 @@ func hasLost(kind *experiments.System) bool {
 
 func TestEveryKindThatKeepsDataHasLost(t *testing.T) {
 	for _, kind := range systems.Builtin().Systems {
-		_, promising := kind.New().(contract.Promising)
+		promising := traits.Of(kind.New()).Promises != nil
 		switch has, excused := hasLost(kind), keepsNothing[kind.Kind] != ""; {
 		case has && excused:
 			t.Errorf("%s has the measure lost: take it out of keepsNothing in experiments/systems/lost_test.go", kind.Kind)

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes/ask"
 	"nines/sim/words"
@@ -152,10 +152,8 @@ func (r *reach) visit(e entrance) {
 			r.visit(entrance{hop.System, hop.Endpoint})
 			r.visit(entrance{hop.Fallback, hop.Endpoint})
 		}
-	case contract.Relying:
-		r.visitWhole(append(p.Uses(), o.ReliesOn()...))
 	default:
-		r.visitWhole(p.Uses())
+		r.visitWhole(slices.Concat(p.Uses(), traits.Of(o).ReliesOn))
 	}
 }
 

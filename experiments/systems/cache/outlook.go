@@ -75,6 +75,3 @@ func (t *tier) writes(from sim.Time) (n int64) {
 	}
 	return n
 }
-
-// HoldsCopies implements contract.Flushable.
-func (t *tier) HoldsCopies() bool { return len(t.options.calls) > 0 }

@@ -154,6 +154,3 @@ func (s *workers) note(id nodes.ID, holds bool) {
 		s.overlap = nil
 	}
 }
-
-// ReliesOn returns the coordinator.
-func (o *workerOptions) ReliesOn() []string { return []string{o.coordinator} }

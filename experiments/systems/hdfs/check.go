@@ -187,7 +187,7 @@ func (o *options) checkSizes() (string, error) {
 	settings := o.settings()
 	_, replicas, stored, memory := settings.Size()
 	switch room := float64(o.Capacity) * float64(o.disks*o.Machines()); {
-	case !o.Computes() && (memory > imageMax || stored/float64(o.Machines()) > 1<<58):
+	case !o.computes() && (memory > imageMax || stored/float64(o.Machines()) > 1<<58):
 		return "files", fmt.Errorf("%s replicas are too many to simulate: at most about %s", words.Grouped(replicas), words.Grouped(imageMax/2))
 	case o.fidelity == realBytes && replicas > realMax:
 		return "fidelity", fmt.Errorf("%s replicas are too many to simulate with real data: at most %s", words.Grouped(replicas), words.Grouped(realMax))
@@ -203,7 +203,7 @@ func (o *options) checkSizes() (string, error) {
 func (o *options) Advice(s *experiments.Scenario) string {
 	name := s.NameOf(o)
 	all := o.shortStripes()
-	if o.Computes() {
+	if o.computes() {
 		return strings.Join(all, "")
 	}
 	for _, l := range loadsOf(s, name) {

@@ -1,7 +1,6 @@
 package hdfs
 
 import (
-	"strings"
 	"time"
 
 	"nines/experiments"
@@ -105,7 +104,7 @@ func (o *options) repairParams() []param.Param {
 
 func (o *options) nameNodeParams() []param.Param {
 	f, pair := &o.Failover, param.Unless(o.paired, "there is one NameNode: for two, name a coordinator")
-	restarts := param.Unless(func() bool { return !o.Computes() }, "fidelity: stripes assumes that the NameNode never fails")
+	restarts := param.Unless(func() bool { return !o.computes() }, "fidelity: stripes assumes that the NameNode never fails")
 	return []param.Param{
 		{Name: "namenodes", Label: "NameNodes", Value: param.Places(&o.nameNodes),
 			Doc: "where the NameNodes run, on machines in addition to the DataNodes. Default: one at " +
@@ -185,9 +184,6 @@ func (h *health) Params() []param.Param {
 }
 
 func (o *options) paired() bool { return o.coordinator != "" }
-
-// ReliesOn returns the coordinator, if there is one.
-func (o *options) ReliesOn() []string { return strings.Fields(o.coordinator) }
 
 // The roles of the machines.
 const (

@@ -19,8 +19,8 @@ var _ computed.Options = (*options)(nil)
 // month is that of the kind lent, whose measures have the same names.
 const month = 30 * param.Day
 
-// Computes tells whether the system follows one block in place of messages.
-func (o *options) Computes() bool { return o.fidelity == oneBlock }
+// computes tells whether the system follows one block in place of messages.
+func (o *options) computes() bool { return o.fidelity == oneBlock }
 
 // Method describes fidelity: stripes.
 func (*options) Method() computed.Method {

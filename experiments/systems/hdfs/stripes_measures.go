@@ -41,7 +41,7 @@ func ofOneBlock() []*experiments.Measure {
 }
 
 func needsStripes(s *experiments.Scenario, args experiments.Arguments) error {
-	if optionsOf(s, args).Computes() {
+	if optionsOf(s, args).computes() {
 		return nil
 	}
 	return fmt.Errorf("only fidelity: stripes computes this measure: set systems.%s.fidelity=stripes", args["system"])

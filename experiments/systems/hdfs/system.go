@@ -62,9 +62,6 @@ func (s *system) exit(id nodes.ID) {
 // Members returns the machines of all roles.
 func (s *system) Members() []nodes.ID { return s.members }
 
-// IgnoresPatience tells that a workload's key patience has no effect.
-func (*options) IgnoresPatience() bool { return true }
-
 // Port returns the NameNodes, with which every operation begins.
 func (s *system) Port() ask.Port {
 	return ask.Port{Machines: ask.Machines(s.world.Cluster, s.machines.NameNodes), Led: true, Dialer: s.cluster.Dial}

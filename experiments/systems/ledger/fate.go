@@ -2,17 +2,10 @@ package ledger
 
 import (
 	"nines/experiments/internal/vocabulary/contract"
-	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 )
 
-var (
-	_ fates.Declining  = (*options)(nil)
-	_ contract.Stocked = instance{}
-)
-
-// MayDecline tells whether items can be sold out, or a share of the operations gets a no.
-func (o *options) MayDecline() bool { return o.Stock != nil || o.Declines > 0 }
+var _ contract.Stocked = instance{}
 
 // Sales goes by the books, so a unit that was given back does not count.
 func (b instance) Sales(since sim.Time) (stock int64, taken map[uint64]int64) {

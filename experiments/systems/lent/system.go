@@ -38,9 +38,6 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 // Members returns the devices and the broker.
 func (s *system) Members() []nodes.ID { return slices.Concat(s.devices, s.broker) }
 
-// IgnoresPatience tells that a workload's key patience has no effect.
-func (*options) IgnoresPatience() bool { return true }
-
 // Port returns the broker, with which every operation begins.
 func (s *system) Port() ask.Port {
 	return ask.Port{Machines: ask.Machines(s.world.Cluster, s.broker), Led: true, Dialer: s.cluster.Dial}

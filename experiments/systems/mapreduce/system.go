@@ -46,9 +46,6 @@ func (s *system) Record() { s.cluster.Record() }
 // Featured puts the shapes of the master below the call graph, which shows no tasks.
 func (s *system) Featured() nodes.ID { return s.master[0] }
 
-// IgnoresPatience tells that a workload's key patience has no effect.
-func (*options) IgnoresPatience() bool { return true }
-
 // Port returns the master.
 func (s *system) Port() ask.Port {
 	return ask.Port{Machines: ask.Machines(s.world.Cluster, s.master), Led: true, Dialer: s.cluster.Dial}

@@ -10,24 +10,12 @@ import (
 
 var (
 	_ fates.DecliningByResult = (*options)(nil)
-	_ contract.Slow           = (*options)(nil)
 	_ contract.Stocked        = (*built)(nil)
 )
-
-// MayDecline tells whether items can be sold out.
-func (o *options) MayDecline() bool { return o.Data == protocol.Stock }
 
 // Declines tells whether a buyer has got nothing.
 func (o *options) Declines(v *ask.Verb, result ask.Value) bool {
 	return v == protocol.Buy && result == 0
-}
-
-// Shortcuts keeps a long run from selling out.
-func (o *options) Shortcuts() []contract.Shortcut {
-	if !o.MayDecline() {
-		return nil
-	}
-	return []contract.Shortcut{contract.EndlessStock}
 }
 
 type sale struct {

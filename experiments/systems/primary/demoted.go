@@ -63,8 +63,8 @@ func (o *options) NotePool() { o.pooled = true }
 // hasOneAddress tells whether clients know one address, and not the members.
 func (o *options) hasOneAddress() bool { return o.route.kind == "dns" || o.route.kind == "balancer" }
 
-// BindsConnections tells whether a pooled connection stays with its member when another one leads.
-func (o *options) BindsConnections() bool {
+// bindsConnections tells whether a pooled connection stays with its member when another one leads.
+func (o *options) bindsConnections() bool {
 	if o.demoted == nil {
 		return o.route.kind == "dns"
 	}
@@ -73,7 +73,7 @@ func (o *options) BindsConnections() bool {
 
 // demotion returns what the members do about such connections.
 func (o *options) demotion() protocol.Demotion {
-	if o.demoted == nil || !o.BindsConnections() {
+	if o.demoted == nil || !o.bindsConnections() {
 		return protocol.Demotion{}
 	}
 	return protocol.Demotion{Closes: o.demoted.connections == "close", Restart: o.demoted.restart, Reads: o.demoted.reads}

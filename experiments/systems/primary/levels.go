@@ -59,9 +59,9 @@ func (o *options) checkPlace(at protocol.Level) error {
 	return nil
 }
 
-// IgnoresPatience tells whether a workload's key patience has no effect, because a load balancer or a DNS
+// ignoresPatience tells whether a workload's key patience has no effect, because a load balancer or a DNS
 // record chooses the machine for every read.
-func (o *options) IgnoresPatience() bool {
+func (o *options) ignoresPatience() bool {
 	isResolved := o.route.kind == "balancer" || o.route.kind == "dns"
 	return isResolved && !o.clientsPlaceReads()
 }

@@ -5,7 +5,6 @@ import (
 	"embed"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
@@ -183,9 +182,6 @@ func (o *options) otherParams() []param.Param {
 
 // Deduplicates tells whether attempts of one operation are one to the store.
 func (o *options) Deduplicates() bool { return o.Deduplicate > 0 }
-
-// ReliesOn returns the coordinator, if there is one.
-func (o *options) ReliesOn() []string { return strings.Fields(o.elect) }
 
 // settings are the protocol's.
 func (o *options) settings() protocol.Options {

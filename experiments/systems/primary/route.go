@@ -74,7 +74,7 @@ func (s *store) lead(r *route) experiments.Instance {
 		first := []nodes.ID{s.promoted}
 		id := s.World.Cluster.Add(nodes.Spec{Name: s.name + ".balancer", Site: experiments.Internet, Boot: func() nodes.Protocol {
 			return balancer.New(balancer.Options{
-				Targets: s.All, Serving: first, Binds: s.parameters.BindsConnections(), Changed: func(nodes.ID, bool) { s.reroute() },
+				Targets: s.All, Serving: first, Binds: s.parameters.bindsConnections(), Changed: func(nodes.ID, bool) { s.reroute() },
 				Check: balancer.Check{Interval: r.Interval, Timeout: r.Timeout, Fall: r.Threshold},
 			})
 		}}).ID()

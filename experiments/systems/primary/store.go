@@ -86,7 +86,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 func (s *store) Port() ask.Port {
 	port := s.Servers.Port()
 	port.Led, port.ReadAny, port.GivesUp = true, s.options.ReadAny, s.givesUp()
-	port.Follows = !s.parameters.BindsConnections()
+	port.Follows = !s.parameters.bindsConnections()
 	if p := s.parameters; p.clientsPlaceReads() {
 		port.ReadAny, port.Dialer = true, s.dial
 	} else if p.route.kind == "driver" {

@@ -180,9 +180,6 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	return "", nil
 }
 
-// RunByProvider tells whether the queue is managed.
-func (o *options) RunByProvider() bool { return o.managed }
-
 // Fanout returns to how many requests one message leads if all goes well.
 // A group replicates its publication, its delivery and its acknowledgement.
 func (o *options) Fanout() int64 { return 1 + int64(len(o.calls)) + 3*max(o.Machines()-1, 0) }

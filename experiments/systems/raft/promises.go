@@ -1,8 +1,8 @@
 package raft
 
-import "nines/experiments/internal/vocabulary/contract"
+import "nines/experiments/internal/scenarios/traits"
 
-var _ contract.Promising = (*Options)(nil)
+var _ traits.Promising = (*Options)(nil)
 
 // Promises says that no confirmed data is lost.
-func (*Options) Promises() []string { return []string{contract.NoLoss} }
+func (*Options) Promises() []string { return []string{traits.NoLoss} }

@@ -124,9 +124,6 @@ func (h *diskHistory) Port() ask.Port {
 	return ask.Port{Machines: ask.Machines(h.world.Cluster, h.Members()), Codec: register.Codec{}}
 }
 
-// IgnoresPatience tells that a workload's key patience has no effect: there is only one controller.
-func (*options) IgnoresPatience() bool { return true }
-
 // Disk returns nil: of counters there is none.
 func (h *diskHistory) Disk(int64) *disk.Disk { return nil }
 

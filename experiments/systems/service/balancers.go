@@ -39,11 +39,6 @@ func (o *options) Balancers() (sites []experiments.Site) {
 // Balanced tells whether load balancers stand in front of the machines.
 func (o *options) Balanced() bool { return len(o.Balancers()) > 0 }
 
-// BalancesInCaller tells whether callers choose among several machines themselves.
-func (o *options) BalancesInCaller() bool {
-	return o.balancer == inCaller && (o.Machines() > 1 || o.deployed())
-}
-
 // DefaultBalancers tells whether there are balancers that the scenario has not placed.
 func (f *farm) DefaultBalancers() bool {
 	o := f.options
@@ -117,9 +112,6 @@ func (f *farm) needs() (all [][]ask.Machine) {
 	}
 	return all
 }
-
-// IgnoresPatience tells that a workload's key patience has no effect.
-func (*options) IgnoresPatience() bool { return true }
 
 // Port returns the entrances: the balancers, or the machines if there is none.
 func (f *farm) Port() ask.Port {

@@ -42,7 +42,7 @@ func (o *options) reaches(from, to string) bool {
 	case o.usesDNS():
 		return o.regionOf(from) == o.regionOf(to)
 	}
-	return !o.HasPassiveSite() || o.isPassive(from) == o.isPassive(to)
+	return !o.hasPassiveSite() || o.isPassive(from) == o.isPassive(to)
 }
 
 func (o *options) balancingParams() []param.Param {

@@ -34,9 +34,6 @@ func (o *options) operating() []param.Param {
 
 func (o *operations) deployed() bool { return o.deploy != nil || o.autoscale != nil }
 
-// HasKubelets tells that the key supervisor, and the restart time of a leak, have no effect.
-func (o *operations) HasKubelets() bool { return o.deployed() }
-
 func (o *operations) redispatches() bool {
 	if o.redispatch == nil {
 		return !o.deployed()

@@ -30,7 +30,7 @@ func (f *farm) dialNearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client 
 	if len(f.options.Balancers()) == 1 { // there is no other site to turn to
 		return balancer.Nearest(env, p, h)
 	}
-	if caller := h.Site; f.options.HasPassiveSite() { // the caller's own site no longer comes first
+	if caller := h.Site; f.options.hasPassiveSite() { // the caller's own site no longer comes first
 		h.Site, p.Distance = "", func(_, site string) time.Duration { return f.rank(caller, site) }
 	}
 	return balancer.WatchedNearest(env, p, h, func() {

@@ -113,14 +113,6 @@ func (f *farm) threadUtilisation(since sim.Time, deadline time.Duration) float64
 // Autoscales implements contract.Autoscaled.
 func (f *farm) Autoscales() bool { return f.options.autoscale != nil }
 
-// FewestPods returns the minimum of the autoscaler; 0 without one.
-func (f *farm) FewestPods() int64 {
-	if f.options.autoscale == nil {
-		return 0
-	}
-	return max(1, f.options.autoscale.Min)
-}
-
 // SuspendScaling implements contract.Autoscaled.
 func (f *farm) SuspendScaling() { f.cluster.Controller.SuspendScaling() }
 

@@ -71,9 +71,6 @@ func (o *poolOptions) Params() []param.Param {
 	}
 }
 
-// SharedNodes marks a pool for [experiments.Scenario.OnPool].
-func (o *poolOptions) SharedNodes() {}
-
 // capacity returns that of each node.
 func (o *poolOptions) capacity() scheduler.Resources {
 	r := resources{cores: o.cores}

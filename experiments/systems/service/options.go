@@ -42,9 +42,6 @@ type options struct {
 	missingCalls []string
 }
 
-// MissingCalls names the calls that the real service makes and the scenario lacks.
-func (o *options) MissingCalls() []string { return o.missingCalls }
-
 func (o *options) Params() []param.Param {
 	return o.conditional(slices.Concat(o.working(), o.balancingParams(), o.routingParams(), o.connectingParams(), o.protecting(), o.operating()))
 }

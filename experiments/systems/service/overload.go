@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/param"
 	"nines/nodes/resilience/limit"
 	"nines/nodes/service"
@@ -130,12 +131,6 @@ func (o *options) slowest(s *experiments.Scenario) (longest time.Duration) {
 	return longest
 }
 
-// Prioritises tells whether the priority of a request matters here.
-func (o *options) Prioritises() bool { return o.shedAt != nil }
-
-// ReadsRequests marks a system that slow clients can keep waiting.
-func (o *options) ReadsRequests() {}
-
 // checkOverload returns what is wrong with the parameters against overload, and where.
 func (o *options) checkOverload(s *experiments.Scenario) (string, error) {
 	o.overload.scenario = s
@@ -182,8 +177,5 @@ func (f *farm) protect(settings *service.Overload) {
 
 // prioritised tells whether any service of a scenario sheds by priority.
 func prioritised(s *experiments.Scenario) bool {
-	return s != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool {
-		o, ok := p.Options.(*options)
-		return ok && o.Prioritises()
-	})
+	return s != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return traits.Of(p.Options).ShedsByPriority })
 }

@@ -33,7 +33,7 @@ func (o *options) routingParams() []param.Param {
 	return []param.Param{
 		{Name: "route", Label: "routing", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "the service does not have balancers at several sites"),
 			Doc: "how callers find a healthy site, for example by DNS failover between regions, as with Route 53; default: direct"},
-		{Name: "prefer", Label: "active sites", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "there is no standby site to fail over to"),
+		{Name: "prefer", Label: "active sites", Value: param.Text(&o.prefer), Idle: param.Unless(o.hasPassiveSite, "there is no standby site to fail over to"),
 			Doc: "the active sites of an active-passive service, such as `east`, `a+b` or a group of sites. " +
 				"The other sites are standbys, and get requests only while no active site is serving; default: all sites are active"},
 	}
@@ -113,14 +113,17 @@ func (o *options) isPassive(site string) bool {
 	return o.active != nil && !slices.Contains(o.active, site)
 }
 
-func (o *options) HasPassiveSite() bool {
-	return o.balancerSite == "" && slices.ContainsFunc(o.room(), func(site experiments.Site) bool { return site.Machines > 0 && o.isPassive(site.Name) })
+func (o *options) hasPassiveSite() bool {
+	if o.active == nil || o.balancerSite != "" {
+		return false
+	}
+	return slices.ContainsFunc(o.room(), func(site experiments.Site) bool { return site.Machines > 0 && o.isPassive(site.Name) })
 }
 
 // fewestServing returns how many machines have all requests among them, before or after a failover.
 func (o *options) fewestServing() int64 {
 	active := o.machinesAt(o.active)
-	if !o.HasPassiveSite() || o.reach == allSites || active == o.Machines() {
+	if !o.hasPassiveSite() || o.reach == allSites || active == o.Machines() {
 		return o.Machines()
 	}
 	return min(active, o.Machines()-active)

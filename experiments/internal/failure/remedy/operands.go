@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/sim"
@@ -160,11 +161,7 @@ func routeOf(p *experiments.Placed) string {
 
 // bindsConnections tells whether pooled connections stay with a former primary of a system, which may be nil.
 func bindsConnections(p *experiments.Placed) bool {
-	if p == nil {
-		return false
-	}
-	led, ok := p.Options.(interface{ BindsConnections() bool })
-	return ok && led.BindsConnections()
+	return p != nil && traits.Of(p.Options).BindsConnections
 }
 
 // pooledConnections returns how many the pools of all systems can open to one.

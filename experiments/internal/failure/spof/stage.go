@@ -15,8 +15,8 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/nodes"
 	"nines/sim"
@@ -286,8 +286,7 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 // durable.
 func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
 	for _, p := range s.stage.Systems {
-		kind, ok := p.Options.(contract.Promising)
-		isDurable := ok && slices.Contains(kind.Promises(), contract.NoLoss)
+		isDurable := slices.Contains(traits.Of(p.Options).Promises, traits.NoLoss)
 		if isDurable && slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
 			stores = append(stores, p.Name)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/nodes/ask"
 	"nines/sim"
 )
@@ -68,7 +69,7 @@ func (s *Stage) doubtPlaces(e *Trial) {
 			continue
 		}
 		moved, others := 1.0, float64(s.Scenario.System(name).Options.Places().Machines()-1)
-		if s.hasPassiveSite(name) {
+		if traits.Of(s.Scenario.System(name).Options).HasPassiveSite {
 			moved = s.chanceOfFailedOver(e)
 			isPart := func(g experiments.Selector) bool { return strings.HasPrefix(g.Name, name+".") }
 			switch {
@@ -107,11 +108,6 @@ func longestLifetime(w *experiments.World) (longest time.Duration) {
 		}
 	}
 	return longest
-}
-
-func (s *Stage) hasPassiveSite(system string) bool {
-	o, ok := s.Scenario.System(system).Options.(interface{ HasPassiveSite() bool })
-	return ok && o.HasPassiveSite()
 }
 
 // singlesOut tells whether a selector may mean only some machines of a system.

@@ -159,7 +159,7 @@ func (d *Driver) Idle() bool {
 	p := &d.p
 	stateful := func(b experiments.Built) bool {
 		_, stateless := b.Instance.(contract.Interchangeable)
-		return !stateless || holdsCopies(b.Instance)
+		return !stateless || p.stage.holdsCopies(b.Name)
 	}
 	unmeasured := p.stage.leaks || p.stage.limitsBandwidth() || slices.ContainsFunc(p.world.Systems, stateful)
 	return !unmeasured && !p.prospect(p.changed).Metered && slices.Max(d.sinceOnset().utilisations()) <= nearlyIdle

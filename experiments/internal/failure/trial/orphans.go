@@ -84,7 +84,7 @@ func connectionsOfProcess(w *experiments.World, from *experiments.Placed, r expe
 	if o, ok := from.Options.(experiments.Pooling); ok && o.Pool(r.System) != nil {
 		return min(o.Pool(r.System).Size, r.Largest)
 	}
-	monitor, isMonitor := from.Options.(interface{ Watches() []string })
+	monitor, isMonitor := from.Options.(experiments.Watching)
 	mayProbe := isMonitor && slices.Contains(monitor.Watches(), r.System)
 	if !mayProbe && !slices.Contains(from.Uses(), r.System) {
 		return 0

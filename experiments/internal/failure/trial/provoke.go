@@ -84,14 +84,14 @@ func (w *watch) provoke(timers time.Duration) {
 	for _, i := range w.bottlenecks(utilisations) {
 		system := w.world.Systems[i]
 		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
-		if w.withstands(system.Instance, before, timers) {
+		if w.withstands(system, before, timers) {
 			continue
 		}
 		// Without an overload, further failures may be the fault's own harm: a cache or a timer has
 		// hidden them, a bad version has reached more pods, or errors keep a breaker open.
 		const nearlyIdle = 0.1 // such machines would bear ten tries of each request
 		staysOpen := w.prospect(w.changed).Cycle > 0 && slices.Max(utilisations) < nearlyIdle
-		mayBeOwnHarm := len(w.inForce) > 0 && (holdsCopies(system.Instance) || expiring || rollsOut || staysOpen)
+		mayBeOwnHarm := len(w.inForce) > 0 && (w.stage.holdsCopies(system.Name) || expiring || rollsOut || staysOpen)
 		if !mayBeOwnHarm || w.isOverloaded() {
 			v.Outcome, v.System = Collapses, system.Name
 		}
@@ -118,7 +118,7 @@ func (w *watch) bottlenecks(utilisations []float64) (systems []int) {
 	}
 	chosen := func(name string) bool { return slices.Contains(names, name) }
 	for i, built := range w.world.Systems {
-		if chosen(built.Name) || holdsCopies(built.Instance) && slices.ContainsFunc(w.stage.behind(built.Name), chosen) {
+		if chosen(built.Name) || w.stage.holdsCopies(built.Name) && slices.ContainsFunc(w.stage.behind(built.Name), chosen) {
 			systems = append(systems, i)
 		}
 	}
@@ -135,20 +135,20 @@ func (w *watch) isHit(system experiments.Built) bool {
 
 // withstands tells whether the requests recover from a stall of a system. Health checks may take a
 // paused machine out before its queue fills. Such a system is also slowed down, which they may not notice.
-func (w *watch) withstands(system experiments.Instance, before window, timers time.Duration) bool {
+func (w *watch) withstands(system experiments.Built, before window, timers time.Duration) bool {
 	const (
 		overload       = 4    // times the capacity: the queue then fills nearly as fast as in a pause
 		utilisationMin = 0.02 // below that, the cores would bear fifty tries of each request
 	)
-	sum, squares := w.worked(system, w.usage)
+	sum, squares := w.worked(system.Instance, w.usage)
 	cores, transitions := squares/max(1e-9, sum*w.now().Sub(w.usage.at).Seconds()), w.world.Transitions()
 	length := w.stall(system)
-	noticed := w.world.Transitions() != transitions && !holdsCopies(system)
+	noticed := w.world.Transitions() != transitions && !w.stage.holdsCopies(system.Name)
 	if recovered := w.recovers(before, length, timers); !recovered || !noticed || cores < utilisationMin {
 		return recovered
 	}
 	var ends []func()
-	w.each(w.hostsOf(system), func(m *experiments.Machine) { ends = append(ends, m.Slow(overload/cores)) })
+	w.each(w.hostsOf(system.Instance), func(m *experiments.Machine) { ends = append(ends, m.Slow(overload/cores)) })
 	w.run(length)
 	for _, end := range ends {
 		w.during(end)
@@ -169,7 +169,7 @@ func (w *watch) hostsOf(system experiments.Instance) (hosts []nodes.ID) {
 
 // stall pauses a system until its callers have timed out, and empties it if it is a cache. It
 // returns how long that was.
-func (w *watch) stall(system experiments.Instance) time.Duration {
+func (w *watch) stall(system experiments.Built) time.Duration {
 	const (
 		deadlines  = 2           // so that the queue has more than any caller still waits for
 		timeoutMax = time.Minute // a longer stall is an outage, which has its own trials
@@ -180,11 +180,11 @@ func (w *watch) stall(system experiments.Instance) time.Duration {
 			length = max(length, l.Holds+w.stage.lag)
 		}
 	}
-	running := slices.DeleteFunc(slices.Clone(processes(system)), func(id nodes.ID) bool { return !w.world.Cluster.Node(id).Up() })
+	running := slices.DeleteFunc(slices.Clone(processes(system.Instance)), func(id nodes.ID) bool { return !w.world.Cluster.Node(id).Up() })
 	w.each(running, (*experiments.Machine).Pause)
 	w.run(length)
 	w.each(running, (*experiments.Machine).Resume)
-	if holdsCopies(system) {
+	if w.stage.holdsCopies(system.Name) {
 		w.each(running, (*experiments.Machine).Kill)
 		w.each(running, (*experiments.Machine).Restart)
 	}

@@ -12,8 +12,8 @@ import (
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/faultrate"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -144,8 +144,8 @@ func (s *Stage) isOfPlaces(selector experiments.Selector) bool {
 func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
 	r := modes.NewRisk(f, w.Turns(f))
 	for _, p := range w.Scenario.Systems {
-		if o, ok := p.Options.(contract.Recovering); ok && (f.Kind.Instant || f.Kind.Name == "amnesia") {
-			r.Restore = max(r.Restore, o.RestoreTime().Seconds())
+		if f.Kind.Instant || f.Kind.Name == "amnesia" {
+			r.Restore = max(r.Restore, traits.Of(p.Options).RestoreTime.Seconds())
 		}
 	}
 	return r

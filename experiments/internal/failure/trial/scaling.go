@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/circles"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/vocabulary/contract"
 )
 
@@ -26,7 +27,7 @@ const (
 func (s *Stage) findScalers(w *experiments.World) {
 	var caches, scalers = []string(nil), []int(nil)
 	for _, built := range w.Systems {
-		if holdsCopies(built.Instance) {
+		if s.holdsCopies(built.Name) {
 			caches = append(caches, built.Name)
 		}
 	}
@@ -42,9 +43,8 @@ func (s *Stage) findScalers(w *experiments.World) {
 	s.scalers = scalers
 }
 
-func holdsCopies(system experiments.Instance) bool {
-	f, ok := system.(contract.Flushable)
-	return ok && f.HoldsCopies()
+func (s *Stage) holdsCopies(system string) bool {
+	return traits.Of(s.Scenario.System(system).Options).HoldsCopies
 }
 
 // behind returns some systems, and all that these use.
@@ -92,22 +92,16 @@ func (w *watch) awaitScaling() {
 	}
 }
 
-// shrinking is a system whose autoscaler may remove pods.
-type shrinking interface {
-	// FewestPods returns how many it keeps in any case; 0 without an autoscaler.
-	FewestPods() int64
-}
-
 // findRescaling notes what the trough of a daily load may leave of the pods.
 func (s *Stage) findRescaling(w *experiments.World) {
 	for _, built := range w.Systems {
-		system, ok := built.Instance.(shrinking)
-		if !ok || s.day == 0 || system.FewestPods() == 0 {
+		placed := s.staged.System(built.Name)
+		fewest := traits.Of(placed.Options).FewestPods
+		if s.day == 0 || fewest == 0 {
 			continue
 		}
-		placed := s.staged.System(built.Name)
-		s.rescales = s.rescales || system.FewestPods() < placed.Options.Places().Machines()
-		if host, _, _ := strings.Cut(placed.On, "."); system.FewestPods() == 1 {
+		s.rescales = s.rescales || fewest < placed.Options.Places().Machines()
+		if host, _, _ := strings.Cut(placed.On, "."); fewest == 1 {
 			s.lonePods = append(s.lonePods, built.Name, host)
 		}
 	}

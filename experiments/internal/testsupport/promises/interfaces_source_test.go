@@ -181,7 +181,7 @@ const (
 func (s *source) receivers(a assertion) (all []string) {
 	operand := strings.ToLower(types.ExprString(a.operand))
 	switch name := types.TypeString(a.of, (*types.Package).Name); {
-	case name == "experiments.Options":
+	case name == "experiments.Options", a.in == traitsPackage:
 		return []string{onOptions}
 	case name == "experiments.Instance":
 		return []string{onInstance}

@@ -8,17 +8,22 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/scenarios/traits"
 	"nines/sim/golden"
 	"nines/sim/tier"
 )
 
-const moduleRoot = "../../../.."
+const (
+	moduleRoot    = "../../../.."
+	traitsPackage = "nines/experiments/internal/scenarios/traits"
+)
 
 // TestInterfacesOfKinds keeps the table of optional interfaces current. They are found by type
 // assertions, so the compiler does not notice when a kind loses one. The flag -rewrite records
@@ -42,6 +47,26 @@ func TestInterfacesOfKinds(t *testing.T) {
 	}
 	if !t.Failed() {
 		golden.Equal(t, page, before+start+tables+"\n"+end+after)
+	}
+}
+
+// traitRow matches a row of the table of traits. Its group is the name of the field.
+var traitRow = regexp.MustCompile("(?m)^\\| `(\\w+)` \\|")
+
+func TestThePageListsEveryTrait(t *testing.T) {
+	page, err := os.ReadFile(moduleRoot + "/docs/reference/interfaces.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var listed, fields []string
+	for _, row := range traitRow.FindAllStringSubmatch(string(page), -1) {
+		listed = append(listed, row[1])
+	}
+	for field := range reflect.TypeFor[traits.Traits]().Fields() {
+		fields = append(fields, field.Name)
+	}
+	if !slices.Equal(listed, fields) {
+		t.Errorf("docs/reference/interfaces.md lists the traits %q, want %q", listed, fields)
 	}
 }
 
@@ -131,7 +156,7 @@ func asker(pkg string) string {
 	}
 	return cmp.Or(map[string]string{
 		"experiments": "core", "decode": "loading", "policies": "loading",
-		"judge": "verdicts", "contract": "verdicts", "fates": "verdicts",
+		"judge": "verdicts", "contract": "verdicts", "fates": "verdicts", "traits": "all",
 		"cli": "output", "present": "output", "report": "output",
 	}[name], name)
 }

@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 )
 
-// Options are those of a system whose measures can be computed without a run.
+// Options are those of a system whose measures can be computed without a run. The trait Computed tells
+// whether the scenario has selected that.
 type Options interface {
-	// Computes tells whether the scenario has selected the computation. Scenario.Computed asks it too.
-	Computes() bool
 	Method() Method
 	// Model translates the scenario, whether or not it has selected the computation.
 	Model(s *experiments.Scenario, system string) (Model, *Refusal)
@@ -64,7 +64,7 @@ type System struct {
 func Systems(s *experiments.Scenario) (all []System) {
 	for _, p := range s.Systems {
 		o, ok := p.Options.(Options)
-		if ok && o.Computes() {
+		if ok && traits.Of(p.Options).Computed {
 			all = append(all, System{p.Name, o})
 		}
 	}
@@ -107,7 +107,7 @@ func Beside(s *experiments.Scenario) (texts []string) {
 func Settings(s *experiments.Scenario) []string {
 	for _, p := range s.Systems {
 		o, ok := p.Options.(Options)
-		if !ok || o.Computes() {
+		if !ok || traits.Of(p.Options).Computed {
 			continue
 		}
 		_, refusal := o.Model(s, p.Name)

@@ -16,6 +16,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/cli"
 	"nines/experiments/decode"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/measures"
 	"nines/experiments/param"
@@ -40,7 +41,7 @@ func (*toy) Build(*experiments.World, string) experiments.Instance {
 	panic("a computed system was built")
 }
 
-func (*toy) Computes() bool { return true }
+func (*toy) Traits() traits.Traits { return traits.Traits{Computed: true} }
 
 func (*toy) Method() computed.Method {
 	return computed.Method{Key: "mode", Value: "toy", Measures: []string{"away", "rate", "hurt"}, Beside: "hurt", Window: time.Hour}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/sim/words"
 )
 
@@ -13,17 +14,6 @@ import (
 // system of a scenario, and its kind is its type, such as raft. An Expression is a measure with its
 // arguments, such as lost(db). Judgement is the unit of a pass/fail check, and Chance that of a
 // probability.
-
-// Promising is implemented by the options of a kind that gives guarantees beyond the consistency
-// checks among its default measures. A kind that stores data guarantees NoLoss. Guarantees are
-// never inferred from a measure's name, because a user's own "lost" may count anything.
-type Promising interface {
-	// Promises returns expectations, with %s in the place of the system's name.
-	Promises() []string
-}
-
-// NoLoss is the guarantee that no acknowledged write is lost.
-const NoLoss = "lost(%s) = 0"
 
 // Promises returns the guarantees of all systems of s, written as expectations. They do not depend
 // on what the scenario reports. Some may not apply to the way a system is used; the decoder rejects
@@ -40,10 +30,8 @@ func Promises(s *experiments.Scenario, registry *experiments.Registry) []string 
 				judgements = words.Once(judgements, text)
 			}
 		}
-		if promising, ok := p.Options.(Promising); ok {
-			replaced := func(rule string) bool { return isReplaced(rule, p.Kind, registry) }
-			counts = append(counts, slices.DeleteFunc(about(p, promising.Promises()), replaced)...)
-		}
+		replaced := func(rule string) bool { return isReplaced(rule, p.Kind, registry) }
+		counts = append(counts, slices.DeleteFunc(about(p, traits.Of(p.Options).Promises), replaced)...)
 	}
 	return append(judgements, counts...)
 }
@@ -135,9 +123,9 @@ func LossRules(s *experiments.Scenario) []experiments.Expectation {
 // Losses returns the measures of data loss that a system guarantees to be 0. For a kind that
 // declares no guarantees it returns the measure lost, if the kind has one, for display only.
 func Losses(p *experiments.Placed) (losses []experiments.Expression) {
-	promises := []string{NoLoss}
-	if promising, ok := p.Options.(Promising); ok {
-		promises = promising.Promises()
+	promises := traits.Of(p.Options).Promises
+	if promises == nil {
+		promises = []string{traits.NoLoss}
 	}
 	for _, m := range p.Kind.Measures {
 		e := experiments.Expression{Text: m.Name + "(" + p.Name + ")", Measure: m, Args: experiments.Arguments{"system": p.Name}}

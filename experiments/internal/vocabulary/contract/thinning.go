@@ -20,12 +20,6 @@ type Autoscaled interface {
 	AssumeWork(machines float64)
 }
 
-// Flushable is an Instance that has only copies of what another system keeps, as a cache does.
-type Flushable interface {
-	// HoldsCopies tells whether a restart of its machines costs nothing but misses.
-	HoldsCopies() bool
-}
-
 // Ejecting is an Instance whose balancers may take a machine out after some errors, or slow health checks.
 type Ejecting interface {
 	// Ejectors is like World.Breakers, with a trigger for each machine. At least the share left of the

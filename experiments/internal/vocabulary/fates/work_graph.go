@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/nodes/ask"
 )
 
@@ -31,16 +32,9 @@ type Holder interface {
 	Fate(number int) Result
 }
 
-// Declining is implemented by the options of a system that may decline a request, for example
-// because an item is sold out.
-type Declining interface {
-	MayDecline() bool
-}
-
-// DecliningByResult is a Declining system that declines through the result of a successful
-// response, which its callers do not act on.
+// DecliningByResult is implemented by the options of a system that declines through the result of a
+// successful response, which its callers do not act on. It must have the trait MayDecline.
 type DecliningByResult interface {
-	Declining
 	Declines(v *ask.Verb, result ask.Value) bool
 }
 
@@ -180,10 +174,7 @@ func Defers(s *experiments.Scenario) bool {
 // write.
 func Differs(s *experiments.Scenario, load string) bool {
 	l := s.Load(load)
-	declines := func(c Call) bool {
-		d, ok := s.System(c.System).Options.(Declining)
-		return ok && d.MayDecline()
-	}
+	declines := func(c Call) bool { return traits.Of(s.System(c.System).Options).MayDecline }
 	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && fallbackFate(s, c) == Lost }
 	// FulfilWithin is a deadline for a request's asynchronous work.
 	return l.FulfilWithin > 0 || leadsTo(s, CallsOf(l), skipOptional, hides) || leadsTo(s, CallsOf(l), followOptional, declines)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/nodes/ask"
 )
@@ -11,15 +12,15 @@ import (
 // This file traces writes that a store has lost back to the users' operations. The fate of an
 // operation is its outcome including asynchronous work, ordered from Done (best) to Lost (worst). Work
 // tracks these fates, and is the run's Follower (its observer of calls) if tracking is on. A holder is
-// a system, such as a queue, that accepts a job and processes it after responding. A Promising system
-// declares guarantees, such as durability. A Keeper can tell which individual writes survive, if the
+// a system, such as a queue, that accepts a job and processes it after responding. A system may
+// declare guarantees, such as durability. A Keeper can tell which individual writes survive, if the
 // run has recorded histories (logs of all operations).
 
 // Stores returns the measures of losses of each system at which work ends by being stored.
 // A Holder is not among them, because the fates of its jobs tell its losses.
 func Stores(s *experiments.Scenario) (losses []experiments.Expression) {
 	for _, p := range s.Systems {
-		_, promises := p.Options.(contract.Promising)
+		promises := traits.Of(p.Options).Promises != nil
 		if _, holds := p.Options.(Deferring); promises && !holds {
 			losses = append(losses, contract.Losses(&p)...)
 		}

@@ -1,6 +1,4 @@
-package contract
-
-import "nines/sim"
+package traits
 
 // Shortcut is a setting that starts a run in the state that a constant load would reach only after
 // a long time, such as an exhausted quota or a fully scaled-up service.
@@ -22,15 +20,3 @@ const (
 
 // EndlessStock is the shortcut of a system that can sell out.
 var EndlessStock = Shortcut{Key: "stock", Value: "1000000000", Effect: Reveals, Says: "%q never sells out"}
-
-// Slow is implemented by the options of a system whose steady state may take too long to simulate.
-type Slow interface {
-	Shortcuts() []Shortcut
-}
-
-// Stocked is a system that declines the requests for a key once its stock is used up.
-type Stocked interface {
-	// Sales returns the stock that each key began with, and by how much those of the keys have
-	// shrunk since an instant. taken is empty if there is no limit.
-	Sales(since sim.Time) (stock int64, taken map[uint64]int64)
-}

@@ -2,14 +2,8 @@ package primary
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/systems/internal/shared"
 )
-
-var _ contract.Promising = (*options)(nil)
-
-// Promises says that no confirmed data is lost, and that the protocol keeps its invariants.
-func (*options) Promises() []string { return []string{contract.NoLoss, "invariants(%s)"} }
 
 func invariants() *experiments.Measure {
 	const doc = "Whether replication kept the guarantees that its settings imply. They are checked against the disks whenever a machine " +
