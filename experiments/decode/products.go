@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/param"
@@ -50,14 +51,23 @@ func (d *decoder) kindNamed(name string) *experiments.System {
 
 // readKind is kindNamed for the value of the key kind. It reports an unknown name.
 func (d *decoder) readKind(n *document.Node) *experiments.System {
-	if n != nil && d.kindNamed(n.Text) != nil {
-		return d.kindNamed(n.Text)
+	if n == nil {
+		return nil
+	}
+	if kind := d.kindNamed(n.Text); kind != nil {
+		return kind
 	}
 	var kinds []string
 	for _, kind := range d.registry.Systems {
 		kinds = append(kinds, kind.Kind)
 	}
-	d.OneOf(n, slices.Concat(kinds, product.Names(d.registry), d.products.defined)...)
+	names := slices.Concat(kinds, product.Names(d.registry), d.products.defined)
+	isMisspeltName := slices.ContainsFunc(names, func(name string) bool { return mistake.Plain(name) == mistake.Plain(n.Text) })
+	if meant := product.SuggestedFor(d.registry, n.Text); meant != "" && !isMisspeltName {
+		d.ReportError(n, mistake.Unknownf(n.Text, "unknown value %q", n.Text).Suggesting(meant))
+		return nil
+	}
+	d.OneOf(n, names...)
 	return nil
 }
 

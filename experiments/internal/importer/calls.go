@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 )
 
 // This file writes the calls of an endpoint into the scenario. A call is Together if it starts with the previous
@@ -124,7 +125,7 @@ func (d *draft) call(k *mapBuilder, c callgraph.Call) {
 		{"chance", callgraph.Percent(c.ChanceInBranches()), c.ChanceInBranches() < certainChance},
 		{"wait", "false", c.Detached},
 		// `query` is the time that a store takes to execute the call.
-		{"query", c.Query.String(), !c.Query.IsZero() && c.To.System.Kind != "zookeeper"},
+		{"query", c.Query.String(), !c.Query.IsZero() && software.Model(c.To.System.Kind) != "coordinator"},
 		{"timeout", callgraph.Duration(float64(c.Timeout)), c.Timeout > 0},
 		{"optional", "true", c.Optional}, // the request succeeds even if the call fails
 	} {

@@ -52,7 +52,8 @@
 // # What manifests give
 //
 //   - Deployments behind one Service, StatefulSets and DaemonSets: one system, with machines.
-//     Package workload tells which are products, workers or no part of the application.
+//     Package workload tells which are products, workers or no part of the application, by the signs in
+//     package software.
 //   - CPU limit and request: cores, and autoscale.request. A limit that the traced times would
 //     nearly fill is left out.
 //   - Probes, strategy, preStop, disruption budgets and autoscalers: deploy and autoscale.

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim/words"
@@ -82,7 +83,7 @@ func (c correctionList) statedKind(name string, w *workload.Workload) string {
 		// A removal of the system, of a whole key, or of an open question in missing-calls says nothing about the
 		// kind.
 		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingCallsKey)
-		makesCall := one.isAtOrBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
+		makesCall := one.isAtOrBelow("systems", name, "calls") && !software.IsBroker(w.Product)
 		return one.isAtOrBelow("systems", name) && !dropsKey && (one.setsServiceKey() || makesCall)
 	}
 	if w.MayBeService() && slices.ContainsFunc(c, treatsAsService) {

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
@@ -50,7 +51,7 @@ var matchRules = []func(s *callgraph.System, w *workload.Workload) bool{
 		return mayBeSame && slices.ContainsFunc(s.Aliases, endsWorkloadName)
 	},
 	func(s *callgraph.System, w *workload.Workload) bool {
-		isSameKnownProduct := s.Kind == w.Product && s.Kind != workload.OtherStore
+		isSameKnownProduct := s.Kind == w.Product && s.Kind != software.OtherStore
 		isNamedAfterProduct := s.Kind == w.Name
 		return !external(s) && (isSameKnownProduct || isNamedAfterProduct)
 	},
@@ -83,7 +84,7 @@ func inOtherNamespace(s *callgraph.System, w *workload.Workload) bool {
 // compatibleKinds reports whether s and w could be the same kind of system. An unrecognized store, or a system
 // without its own spans, is compatible with anything.
 func compatibleKinds(s *callgraph.System, w *workload.Workload) bool {
-	isKindUnknown := s.Kind == workload.OtherStore || s.Untraced
+	isKindUnknown := s.Kind == software.OtherStore || s.Untraced
 	return s.Kind == cmp.Or(w.Product, callgraph.Service) || isKindUnknown
 }
 

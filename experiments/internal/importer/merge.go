@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
@@ -130,7 +131,7 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 
 // add makes the system of a workload that no trace shows.
 func (m *model) add(w *workload.Workload) *callgraph.System {
-	s := &callgraph.System{Name: m.usedNames.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: workload.IsBroker(w.Product)}
+	s := &callgraph.System{Name: m.usedNames.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: software.IsBroker(w.Product)}
 	s.Endpoints = []*callgraph.Endpoint{{System: s, Write: w.Product != ""}}
 	m.Systems, m.workloads[s], m.inNoTrace[s] = append(m.Systems, s), w, true
 	return s

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/scenarios/yamledit"
 )
@@ -80,7 +81,7 @@ func (m *model) findUntracedStores(s *callgraph.System) {
 	isTraced := func(kind string) bool {
 		return slices.ContainsFunc(callees(s), func(to *callgraph.System) bool {
 			// OtherStore is a product that nines has no model of, so any traced store may be it.
-			return to.Kind == kind || kind == workload.OtherStore && to.Kind != callgraph.Service
+			return to.Kind == kind || kind == software.OtherStore && to.Kind != callgraph.Service
 		})
 	}
 	for _, to := range m.configuredCallees(s) {

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/sim/words"
 )
 
@@ -19,7 +20,7 @@ import (
 // uncertain count is marked as a guess. It returns the count, which is at least 1.
 func (d *draft) setMachines(k *mapBuilder, s *callgraph.System, key string) int64 {
 	w, count := d.workloads[s], s.Machines
-	if s.Kind == "sqs" && key == "replicas" { // its provider runs it
+	if software.Of(s.Kind).Has(software.Managed) && key == machineCountKey(s.Kind) { // unless a log stands in for it
 		return 1
 	} else if w != nil {
 		count = w.Machines

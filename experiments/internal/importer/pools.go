@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -25,7 +26,7 @@ func (d *draft) findPools() {
 	known := map[*workload.Pool]*pool{}
 	for _, s := range d.Systems {
 		w := d.workloads[s]
-		if w == nil || w.Pool == nil || s.Kind == "sqs" { // SQS runs at its provider
+		if w == nil || w.Pool == nil || software.Of(s.Kind).Has(software.Managed) {
 			continue
 		}
 		if s.Zones != nil && w.Pool.Machines > 1 { // traces show where it really runs

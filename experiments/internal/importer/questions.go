@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
@@ -145,8 +146,8 @@ func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 
 // smallest returns the YAML for a system of the given kind with one machine.
 func smallest(kind string) string {
-	if kind == "sqs" {
-		return "{kind: sqs}"
+	if software.Of(kind).Has(software.Managed) {
+		return "{kind: " + kind + "}"
 	}
 	return fmt.Sprintf("{kind: %s, %s: 1}", kind, machineCountKey(kind))
 }
@@ -163,7 +164,7 @@ func callLine(from *callgraph.System, to, keys string) string {
 // keysOfCall returns the YAML settings of a suggested call to a system of the given kind.
 func keysOfCall(kind string) string {
 	switch {
-	case workload.IsBroker(kind):
+	case software.IsBroker(kind):
 		return "{do: publish}"
 	case kind == callgraph.Service:
 		return "{}"

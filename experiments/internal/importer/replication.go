@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -24,7 +25,7 @@ func hasUnreplicatedQueue(w *workload.Workload) bool {
 	if w == nil || w.CorrectedKind != "" {
 		return false
 	}
-	return w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
+	return w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == software.OtherBroker)
 }
 
 // brokerLossStopsWrites reports whether w is a Kafka cluster in which losing one broker stops writes to that broker's

@@ -10,7 +10,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/importer/workload"
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 )
@@ -20,10 +20,12 @@ import (
 // network latency. A workload is the system as deployed: Keys are its scenario keys, and Sign is the evidence for a
 // guessed product. capacityGuess writes guess(VALUE), which other commands warn about.
 
-// machineCountKeys are the keys for the number of machines, where that is not replicas.
-var machineCountKeys = map[string]string{callgraph.Service: "machines", "kafka": "brokers", "log": "brokers", "rabbitmq": "machines", "queue": "machines", "memcached": "machines", "node-pool": "machines"}
+// machineCountKeys are the keys for the number of machines of generic kinds, where that is not replicas.
+var machineCountKeys = map[string]string{callgraph.Service: "machines", "log": "brokers", "queue": "machines", "node-pool": "machines"}
 
-func machineCountKey(kind string) string { return cmp.Or(machineCountKeys[kind], "replicas") }
+func machineCountKey(kind string) string {
+	return cmp.Or(software.Of(kind).SizeKey, machineCountKeys[kind], "replicas")
+}
 
 // hasNamedEndpoints reports whether s gets an `endpoints` key. A service with a single endpoint has its settings
 // inline.
@@ -36,7 +38,7 @@ func hasNamedEndpoints(s *callgraph.System) bool {
 func (d *draft) system(s *callgraph.System) *document.Node {
 	var k mapBuilder
 	kind := s.Kind
-	if len(s.Consumers) > 1 && kind != "kafka" {
+	if len(s.Consumers) > 1 && software.Model(kind) != "log" {
 		kind = "log"
 	}
 	switch {
@@ -52,7 +54,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		k.set("kind", d.guess(kind, "an external host in "+d.externalStoreSetting[s]))
 	case d.inNoTrace[s] && kind != callgraph.Service && d.workloads[s].Sign != "":
 		k.set("kind", d.guess(kind, "inferred from "+d.workloads[s].Sign))
-	case kind == workload.OtherStore || kind == workload.OtherBroker && d.inNoTrace[s]:
+	case kind == software.OtherStore || kind == software.OtherBroker && d.inNoTrace[s]:
 		k.set("kind", d.guess(kind, "nines has no model of this product"))
 	default:
 		k.setText("kind", kind)
@@ -63,7 +65,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		d.service(&k, s, machines)
 		d.missingCalls(&k, s)
 	case s.Topic:
-		if machineCountKeys[kind] == "brokers" && !d.inNoTrace[s] {
+		if software.Model(kind) == "log" && !d.inNoTrace[s] {
 			// Kafka's linger.ms: how long a producer waits to fill a batch.
 			k.set("linger", d.withComment("0s", "included in the producers' service times"))
 		}
@@ -86,9 +88,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 }
 
 // hasStandbys reports whether a kind has a primary and standbys. "primary" is the generic store of that sort.
-func hasStandbys(kind string) bool {
-	return slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind)
-}
+func hasStandbys(kind string) bool { return software.Model(kind) == "primary" }
 
 // meanConcurrency returns the mean number of requests in flight at s, by Little's law, and how many of those are
 // being processed and not waiting for calls.
@@ -257,7 +257,7 @@ func (d *draft) connections(k *mapBuilder, s *callgraph.System) {
 			}
 		}
 	}
-	if open > busyConnections && s.Kind != "zookeeper" {
+	if open > busyConnections && software.Model(s.Kind) != "coordinator" {
 		k.set("connections", d.capacityGuess(formatInt(int64(min(roundUp(headroom*open), concurrencyMax))), "enough for the load"))
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/software"
 )
 
 // This file writes the consumers of message brokers. A log is a Kafka-like broker that delivers each message to every
@@ -37,7 +38,7 @@ func (d *draft) consumers(k *mapBuilder, s *callgraph.System, kind string) {
 		}
 		calls.set(e.System.Name, call.node())
 		needed := int64(math.Ceil(consumerHeadroom * s.Endpoints[0].Rate * d.secondsPerMessage(e)))
-		if kind != "kafka" && kind != "log" {
+		if software.Model(kind) != "log" {
 			if k.set("calls", calls.node()); kind != "rabbitmq" {
 				k.set("prefetch", d.capacityGuess(formatInt(int64(min(roundUp(float64(max(prefetchMin, 2*needed))), prefetchMax))), "traces show no limit"))
 			}

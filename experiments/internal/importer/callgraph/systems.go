@@ -5,23 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/spans"
 	"nines/sim/words"
 )
 
 // This file identifies the service, store or topic of a span. A node is a span in its trace tree, and a route is an
 // operation of a system. "primary" is the generic kind for an unrecognized store.
-
-// products maps the database names used in traces to products of nines.
-var products = map[string]string{
-	"postgres": "postgres", "postgresql": "postgres", "mysql": "mysql", "mariadb": "mysql",
-	"redis": "redis", "valkey": "redis", "mongo": "mongodb", "mongodb": "mongodb",
-	"memcache": "memcached", "memcached": "memcached", "cassandra": "cassandra", "scylladb": "cassandra",
-	"zookeeper": "zookeeper", "etcd": "etcd",
-}
-
-// brokers maps the messaging system names used in traces to products. Any other broker gets the kind queue.
-var brokers = map[string]string{"kafka": "kafka", "rabbitmq": "rabbitmq", "amqp": "rabbitmq", "aws_sqs": "sqs", "aws.sqs": "sqs", "sqs": "sqs", "amazonsqs": "sqs"}
 
 // embeddedDatabases are databases that run in the caller's process, so their time counts as its self time.
 var embeddedDatabases = []string{"sqlite", "sqlite3", "h2", "h2database", "hsqldb", "derby"}
@@ -33,7 +23,7 @@ var writeVerbs = strings.Fields(`insert update upsert delete del unlink replace 
 // storeProductIn returns the product that a word in name refers to, such as redis for cart-redis, or "".
 func storeProductIn(name string) string {
 	for _, word := range wordsOf(name) {
-		if kind := products[word]; kind != "" {
+		if kind := software.TracedStore(word).Kind; kind != "" {
 			return kind
 		}
 	}
@@ -100,7 +90,7 @@ func (in *inference) storeOf(n *node) *route {
 	case n.is(spans.Server), slices.Contains(embeddedDatabases, o.Store), isTracedService:
 		return nil
 	case o.Store != "":
-		kind := cmp.Or(products[o.Store], storeProductIn(host), "primary")
+		kind := cmp.Or(software.TracedStore(o.Store).Kind, storeProductIn(host), "primary")
 		if host == "" {
 			to := in.queryRoute(kind, o.Store, n)
 			to.system.Unnamed = true
@@ -134,7 +124,7 @@ func isWriteOperation(operation string) bool {
 // topicOf returns the system for the topic of a messaging operation. Each topic is a separate system.
 func (in *inference) topicOf(o *spans.Operation) *System {
 	broker := cmp.Or(o.Broker, strings.ToLower(o.Peer), "queue")
-	kind := cmp.Or(brokers[broker], "queue")
+	kind := cmp.Or(software.TracedBroker(broker).Kind, "queue")
 	if kind != "queue" {
 		broker = kind
 	}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gonum.org/v1/gonum/stat"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file fits distributions to traced times, in nanoseconds. A visit is one traced request or message that a
@@ -178,7 +180,7 @@ func (in *inference) fitQueries(s *System) {
 		for _, q := range requested {
 			pool = append(pool, timings[q])
 		}
-		if size := inferConcurrencyLimit(pool); size > 0 && store.Kind != "zookeeper" {
+		if size := inferConcurrencyLimit(pool); size > 0 && software.Model(store.Kind) != "coordinator" {
 			s.Pools[store] = size
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -81,7 +82,7 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 // example, a Deployment of three PostgreSQL pods is three unrelated databases, and provides no redundancy.
 func (s *system) countUnreplicatedAsOne() {
 	hasStableNames := s.Operated || s.largestMember().Kind == "StatefulSet"
-	holdsData := s.Product != "" && s.Product != "memcached" && s.CorrectedKind == ""
+	holdsData := s.Product != "" && software.Model(s.Product) != "cache" && s.CorrectedKind == ""
 	// KnowsPeers looks for any evidence of clustering, such as replication settings or Sentinels.
 	isUnreplicated := holdsData && s.Machines > 1 && !hasStableNames && !s.KnowsPeers()
 	if isUnreplicated {

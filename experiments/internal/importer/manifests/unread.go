@@ -5,9 +5,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v4"
 
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -22,9 +24,11 @@ var (
 		`karpenter|chaos|k6\.io|kyverno|velero|(build|image)\.openshift|barmancloud`)
 	auxiliaryKind = regexp.MustCompile(`(Backup|Restore|Schedule|User|Role|Grant|Permission|Policy|Binding|Class|Catalog|Config|Configuration|Job|` +
 		`Rebalance|Issuer|SubnetGroup|ParameterGroup)$`)
-	serverKind = regexp.MustCompile(`(?i)sql|postgres|maria|mongo|redis|valkey|dragonfly|memcache|kafka|rabbit|nats|pulsar|redpanda|cassandra|scylla|` +
-		`search|etcd|zookeeper|clickhouse|couch|minio|db|database|cache|queue|broker|bucket|keycloak|` +
-		`(cluster|instance|server|deployment|function|HelmRelease|HelmChart) |^Component dapr|^Template `)
+	serverKind = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`(?i)` + software.Alternatives(func(s *software.Store) []string { return s.Resources }) +
+			`|sql|nats|pulsar|redpanda|search|etcd|clickhouse|couch|minio|db|database|cache|queue|broker|bucket|keycloak|` +
+			`(cluster|instance|server|deployment|function|HelmRelease|HelmChart) |^Component dapr|^Template `)
+	})
 )
 
 // partsOfStores configure a store that another object describes.
@@ -62,7 +66,7 @@ func (k groupKind) mayBeStoreOrWorkload(n *yaml.Node) bool {
 		Source                                             struct{ Chart present } // of Argo CD
 	}](n)
 	hasPods := spec.Replicas || spec.Instances || spec.Members || spec.Size || spec.Image || spec.Storage || spec.Template.Spec.Containers
-	return bool(hasPods || spec.Source.Chart) || serverKind.MatchString(k.kind+" "+k.group)
+	return bool(hasPods || spec.Source.Chart) || serverKind().MatchString(k.kind+" "+k.group)
 }
 
 const unreadKind = "unread resource"

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/software"
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -54,7 +55,7 @@ func (s *system) askAboutNFSAndInjectedSecrets(o *object) {
 	for _, v := range o.pod().Volumes {
 		hasSecrets = hasSecrets || strings.HasPrefix(v.CSI.Value.Driver, "secrets-store")
 		if v.NFS { // OtherStore is the kind for a store that nines has no model of
-			s.Miss(workload.MissingCall{Name: "nfs", Kind: workload.OtherStore, Why: "its pods mount an NFS server"})
+			s.Miss(workload.MissingCall{Name: "nfs", Kind: software.OtherStore, Why: "its pods mount an NFS server"})
 		}
 	}
 	if hasSecrets {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file interprets the attributes of a span. A fact is one property of a span, whatever a format calls it, and
@@ -19,15 +21,6 @@ var kinds = indexByWord(map[Kind]string{
 var steps = indexByWord(map[Step]string{
 	Send: "send publish create", Receive: "receive poll next-message", Handle: "process deliver", Settle: "settle ack nack commit",
 })
-
-// stores maps the names that tracers use for a database, as db.system or as the peer, to one canonical name.
-var stores = indexByWord(map[string]string{
-	"postgresql": "postgresql postgres", "mysql": "mysql", "mariadb": "mariadb", "redis": "redis", "valkey": "valkey",
-	"memcached": "memcached memcache", "mongodb": "mongodb mongo", "cassandra": "cassandra",
-	"mssql": "mssql microsoft.sql_server", "dynamodb": "dynamodb aws.dynamodb", "elasticsearch": "elasticsearch",
-})
-
-var brokers = indexByWord(map[bool]string{true: "kafka rabbitmq activemq jms pulsar nats"})
 
 // operation returns what the span does, with IDs, statements and credentials removed.
 func (f *facts) operation() Operation {
@@ -80,7 +73,7 @@ func (f *facts) message(o *Operation) {
 	case o.Broker != "":
 	case f.text[kafkaTopic] != "":
 		o.Broker = "kafka"
-	case o.Kind >= Producer && brokers[peer]:
+	case o.Kind >= Producer && software.TracedBroker(peer).System != "":
 		o.Broker = peer
 	}
 	name := cmp.Or(f.text[topic], f.text[kafkaTopic])
@@ -106,8 +99,9 @@ func (f *facts) message(o *Operation) {
 // its verb, because it may contain a whole statement.
 func (f *facts) query(o *Operation) {
 	name, system := f.text[spanName], f.lower(dbSystem)
-	if o.Store = cmp.Or(stores[system], cleanName(system)); (system == "" || system == "sql") && o.Method == "" {
-		o.Store = cmp.Or(stores[strings.ToLower(o.Peer)], o.Store)
+	o.Store = cmp.Or(software.TracedStore(system).System, cleanName(system))
+	if (system == "" || system == "sql") && o.Method == "" {
+		o.Store = cmp.Or(software.TracedStore(strings.ToLower(o.Peer)).System, o.Store)
 	}
 	hasDatabaseAttributes := o.Store != "" || f.text[dbStatement] != "" || f.text[dbVerb] != ""
 	if !hasDatabaseAttributes && !isStatement(name, o) {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"regexp"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file finds host names in configuration. A store describes a database, cache or broker product; genericStores
@@ -184,8 +186,8 @@ func (a Address) IsOfBackend() bool { return backendKey.MatchString(a.key) || a.
 func (a Address) IsLink() bool { return uncalledAddressKey.MatchString(a.key) }
 
 // storeByProtocol returns the store whose protocol an address speaks, or nil.
-func (a Address) storeByProtocol() *store {
-	named := storeNamed(stores, a.scheme)
+func (a Address) storeByProtocol() *software.Store {
+	named := storeNamed(software.All(), a.scheme)
 	isPortMisleading := a.isWeb() || hasWord(ambiguousPorts, a.Port)
 	if named != nil || isPortMisleading {
 		return named
@@ -196,18 +198,18 @@ func (a Address) storeByProtocol() *store {
 func (a Address) isWeb() bool { return hasWord("http https ws wss grpc", a.scheme) }
 
 // store returns the store to which an address seems to lead, or nil.
-func (a Address) store() *store {
-	named := cmp.Or(a.storeByProtocol(), storeNamed(stores, a.key), storeNamed(stores, a.Host))
+func (a Address) store() *software.Store {
+	named := cmp.Or(a.storeByProtocol(), storeNamed(software.All(), a.key), storeNamed(software.All(), a.Host))
 	if !a.isWeb() {
 		return cmp.Or(named, storeAtPort(a.Port), storeOfKey(a.key), storeNamed(genericStores, a.Host))
 	}
-	if speaksHTTP := named != nil && hasWord(OtherStore+" sqs etcd", named.kind); speaksHTTP {
+	if speaksHTTP := named != nil && (named.Kind == software.OtherStore || named.Has(software.HTTP)); speaksHTTP {
 		return named
 	}
 	return nil
 }
 
 // storeOfKey returns the store that the name of a setting is about, or nil.
-func storeOfKey(key string) *store {
-	return cmp.Or(storeNamed(stores, key), storeNamed(genericStores, key))
+func storeOfKey(key string) *software.Store {
+	return cmp.Or(storeNamed(software.All(), key), storeNamed(genericStores, key))
 }

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file turns addresses into calls. Product is the kind of a store or broker, and "" for a service. Auxiliary
@@ -27,8 +29,8 @@ type MissingCall struct {
 	// resolve such a question.
 	OfRedundancy bool
 
-	store  *store // the probable product, or nil
-	isHint bool   // inferred from a setting such as DB_PASSWORD; dropped if the workload calls a matching store
+	store  *software.Store // the probable product, or nil
+	isHint bool            // inferred from a setting such as DB_PASSWORD; dropped if the workload calls a matching store
 }
 
 // OutsideStore is an external store, such as a managed database: its address is known, but the files do not define
@@ -40,7 +42,7 @@ type OutsideStore struct {
 }
 
 // CouldBe reports whether p is a product that the store's address could refer to.
-func (s OutsideStore) CouldBe(p Program) bool { return s.store.couldBe(p) }
+func (s OutsideStore) CouldBe(p Program) bool { return couldBe(s.store, p) }
 
 // Resolver returns the workloads to which an address leads. For an alias of an outside host it returns that host.
 type Resolver func(Address) (found []*Workload, alias string)
@@ -154,7 +156,7 @@ func (w *Workload) mayNeedTool(a Address, to *Workload) bool {
 // namesOnePod reports whether a setting ties the caller to the first pod of a StatefulSet. It is false for
 // products such as Kafka, whose clients discover the other members.
 func (s Setting) namesOnePod(a Address, to *Workload) bool {
-	isFixed := to.Product == "" || hasWord("postgres mysql redis rabbitmq", to.Product)
+	isFixed := to.Product == "" || software.Of(to.Product).Has(software.FixedAddress)
 	namesOnlyFirst := strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.")
 	return isFixed && namesOnlyFirst && a.Port != sentinelPort
 }

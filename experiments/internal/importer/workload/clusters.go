@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/software"
 	"nines/sim/words"
 )
 
@@ -154,7 +155,7 @@ func areOneStore(member, head *Workload) bool {
 	}
 	sharesCoordinator := member.Product == "kafka" && len(member.Calls) > 0 && slices.Equal(member.Calls, head.Calls)
 	// Two unrelated databases that share an env file have each other's address, and also their own.
-	isPeer := knows && (hasWord("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress)
+	isPeer := knows && (software.Of(member.Product).Has(software.Peers) || !head.knowsOwnAddress)
 	bothFailOver := member.store != nil && member.Failover && head.Failover
 	return hasSameStem && (isPeer || sharesCoordinator || bothFailOver)
 }

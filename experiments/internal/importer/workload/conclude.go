@@ -3,6 +3,8 @@ package workload
 import (
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file revises the guesses about single workloads. Product is the kind of a store or broker, and "" for a
@@ -44,14 +46,14 @@ func (w *Workload) reviseProgram() {
 	if receivesRequests && isGuessedJob {
 		w.Role, w.Sign = Server, ""
 		if w.store != nil { // the job's container looked like this store
-			w.Product = w.store.kind
+			w.Product = w.store.Kind
 		}
 	}
 	isUnidentified := w.Product == "" && w.Role == Server
 	isLeaf := w.Calls == nil && w.Outside == nil // otherwise it may be a connection pooler
 	isStore := w.calledAsStore != nil && isUnidentified && isLeaf
 	if isStore {
-		w.Program = Program{Product: w.calledAsStore.kind, Sign: "the address by which it is called", store: w.calledAsStore}
+		w.Program = Program{Product: w.calledAsStore.Kind, Sign: "the address by which it is called", store: w.calledAsStore}
 	}
 }
 
@@ -145,7 +147,7 @@ func (w *Workload) dropExplainedHints(named map[string]*Workload) {
 			return false
 		}
 		hinted := Program{Product: m.Kind, store: m.store}
-		isExplained := slices.ContainsFunc(known, func(p Program) bool { return m.store.couldBe(p) || p.store != nil && p.store.couldBe(hinted) })
+		isExplained := slices.ContainsFunc(known, func(p Program) bool { return couldBe(m.store, p) || p.store != nil && couldBe(p.store, hinted) })
 		known = append(known, hinted)
 		return isExplained
 	})
@@ -188,7 +190,7 @@ func (w *Workload) guessMissingTargets(all []Workload) {
 // couldLeadTo reports whether a workload matches the missing call: by product for a store, and otherwise by name.
 func (m MissingCall) couldLeadTo(to *Workload) bool {
 	if m.store != nil {
-		return m.store.couldBe(to.recognized()) && to.Replication.Roles != OnlyControllers // clients call Kafka's brokers
+		return couldBe(m.store, to.recognized()) && to.Replication.Roles != OnlyControllers // clients call Kafka's brokers
 	}
 	if m.Kind == "" || to.Role.IsAuxiliary() { // Kind is "" if m is not about a single address
 		return false
@@ -217,15 +219,17 @@ func OutsideName(setting string) string {
 // provider replicates, such as S3.
 func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
 	outside := slices.Clone(w.Outside)
-	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isProviderReplicated || m.isHint })
+	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool {
+		return m.store == nil || m.store.Has(software.ProviderReplicated) || m.isHint
+	})
 	for _, other := range all {
 		unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool {
 			isAsked := slices.ContainsFunc(other.MissingCalls, func(asked MissingCall) bool { return asked.store == m.store })
-			return isAsked || m.store.couldBe(other.recognized())
+			return isAsked || couldBe(m.store, other.recognized())
 		})
 		for _, known := range other.Outside {
 			outside = slices.DeleteFunc(outside, func(s OutsideStore) bool { return s.Host == known.Host })
-			unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool { return m.store.couldBe(known.Program) })
+			unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool { return couldBe(m.store, known.Program) })
 		}
 	}
 	return len(outside)+len(unknown) > 0

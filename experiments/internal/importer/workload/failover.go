@@ -3,9 +3,10 @@ package workload
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file recognizes automatic failover. Product is the kind of a store or broker, and "" for a service. Outside
@@ -13,40 +14,18 @@ import (
 // user about a possible single point of failure. A hint is a dependency that only a setting such as DB_PASSWORD
 // suggests.
 
-// failoverSigns has the signs of automatic failover, by product. They are from the manuals of MongoDB, Patroni,
-// Spilo and repmgr, and from Bitnami's scripts.
-var failoverSigns = map[string]struct {
-	program    *regexp.Regexp // in the name of the image, or the command
-	setting    *regexp.Regexp
-	plainImage string // the official one, which ignores such settings
-}{
-	"postgres": {
-		// The command repmgr only registers and clones. It takes its daemon to promote.
-		program:    regexp.MustCompile(`^\S*(patroni|spilo|repmgr)|[\s/](patroni|repmgrd)($|[\s;"'])`),
-		setting:    regexp.MustCompile(`^(patroni_(scope|name|configuration)|patroni[\w-]*\.ya?ml|spilo_configuration|repmgr_partner_nodes)=`),
-		plainImage: "postgres",
-	},
-	"mongodb": {
-		program: regexp.MustCompile(`--replset|replsetname`),
-		// A replica set name alone does not enable replication. Bitnami's chart sets the mode in a script, so there only
-		// the initial primary's host is visible.
-		setting:    regexp.MustCompile(`^mongodb_(replica_set_mode|initial_primary_host)=.`),
-		plainImage: "mongo",
-	},
-}
-
 // Elects reports whether the container runs the product with automatic failover.
 func (c Container) Elects(product string) bool {
-	signs, canElect := failoverSigns[product]
-	if !canElect {
+	signs := software.Of(product).Failover
+	if signs == nil {
 		return false
 	}
-	if signs.program.MatchString(path.Base(c.Image) + " " + c.commandLine()) {
+	if signs.Program.MatchString(path.Base(c.Image) + " " + c.commandLine()) {
 		return true
 	}
 	image, _ := splitImage(c.Image)
-	isPlain := image == signs.plainImage || strings.HasSuffix(image, "library/"+signs.plainImage)
-	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.normalizedName() + "=" + s.Value) })
+	isPlain := image == signs.PlainImage || strings.HasSuffix(image, "library/"+signs.PlainImage)
+	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.Setting.MatchString(s.normalizedName() + "=" + s.Value) })
 }
 
 // askAboutPostgresFailover raises a question for each caller that has the address of only one member of a PostgreSQL

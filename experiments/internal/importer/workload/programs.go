@@ -5,6 +5,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file recognizes the program in a container. A store describes a database, cache or broker product by
@@ -47,7 +50,7 @@ type Program struct {
 	// Sign is what the product or role was guessed from, such as "its port". It is "" if the image identifies it.
 	Sign string
 
-	store *store
+	store *software.Store
 }
 
 const mailCatchers = `mailpit|mailhog|maildev|mailcatcher|smtp4dev`
@@ -92,10 +95,13 @@ var namedRoles = []struct {
 
 var (
 	// A server often migrates before it listens, so a command is no sign of a job.
-	jobName = regexp.MustCompile(`(^|[-_])(init|setup|seed|seeder|migrate|migrations?|migrator|backups?|tests?)$|^(init|setup|migrate)[-_]`)
-	// clientCommand matches client tools that are commonly run from a store's image.
-	clientCommand   = wordAmong(`psql|pg_dump|pg_dumpall|mysqldump|redis-cli|mongosh|mongoimport|mongorestore|mongo --host|kafka-topics|kafka-console|cqlsh`)
-	serverCommand   = wordAmong(`entrypoint|mongod|mysqld|mariadbd|exec postgres|(redis|valkey)-server|kafka-server-start|docker/run|run\.sh`)
+	jobName       = regexp.MustCompile(`(^|[-_])(init|setup|seed|seeder|migrate|migrations?|migrator|backups?|tests?)$|^(init|setup|migrate)[-_]`)
+	clientCommand = sync.OnceValue(func() *regexp.Regexp {
+		return wordAmong(software.Alternatives(func(s *software.Store) []string { return s.ClientCommands }))
+	})
+	serverCommand = sync.OnceValue(func() *regexp.Regexp {
+		return wordAmong(`entrypoint|docker/run|run\.sh|` + software.Alternatives(func(s *software.Store) []string { return s.ServerCommands }))
+	})
 	sentinelCommand = regexp.MustCompile(`--sentinel($|\s)|(^|[\s/])(redis|valkey)-sentinel\s+\S+\.conf|start-sentinel`)
 	consumerSetting = regexp.MustCompile(`consumer[_.-]?group|kafka.*group[_.-]?id`)
 	proxyCommand    = regexp.MustCompile(`^(nginx|haproxy|pgbouncer)( |$)`)
@@ -138,8 +144,8 @@ func Identify(c Container) Program {
 	}
 	found, sign := c.store()
 	command := c.commandLine()
-	isRedis := found != nil && found.kind == "redis"
-	isClient := found != nil && clientCommand.MatchString(command) && !serverCommand.MatchString(command)
+	isRedis := found != nil && found.Kind == "redis"
+	isClient := found != nil && clientCommand().MatchString(command) && !serverCommand().MatchString(command)
 	isSentinel := isRedis && (strings.Contains(c.Name, "sentinel") || sentinelCommand.MatchString(command))
 	isJob := len(c.Ports) == 0 && (isClient || jobName.MatchString(c.Name))
 	switch {
@@ -148,7 +154,7 @@ func Identify(c Container) Program {
 	case isJob:
 		return Program{Role: Job, Sign: "its name or command", store: found}
 	case found != nil:
-		return Program{Product: found.kind, Sign: sign, store: found}
+		return Program{Product: found.Kind, Sign: sign, store: found}
 	}
 	for _, known := range namedRoles {
 		if known.name.MatchString(c.Name) || known.command.MatchString(command) {
@@ -167,10 +173,10 @@ func (c Container) commandLine() string {
 
 // store returns the store that the container runs, or nil, and the evidence (see Program.Sign). The command
 // overrides the image: Patroni's image, for example, is also used to run etcd and HAProxy.
-func (c Container) store() (found *store, sign string) {
+func (c Container) store() (found *software.Store, sign string) {
 	program, _, _ := strings.Cut(c.commandLine(), " ")
 	program = path.Base(program)
-	ofImage, ofCommand := c.storeOfImage(), findStore(stores, func(s *store) bool { return hasWord(s.commands, program) })
+	ofImage, ofCommand := c.storeOfImage(), findStore(software.All(), func(s *software.Store) bool { return hasWord(s.Commands, program) })
 	switch {
 	case proxyCommand.MatchString(program):
 		return nil, ""
@@ -184,25 +190,25 @@ func (c Container) store() (found *store, sign string) {
 
 // storeOfImage recognizes a store by its image name, or by a tag that ends in the container's name, as in
 // demo:2.1-kafka.
-func (c Container) storeOfImage() *store {
+func (c Container) storeOfImage() *software.Store {
 	name, tag := splitImage(c.Image)
 	names := []string{versionSuffix.ReplaceAllString(path.Base(serverSuffix.ReplaceAllString(name, "")), "")}
 	if strings.HasSuffix(tag, "-"+c.Name) {
 		names = append(names, c.Name)
 	}
-	return findStore(stores, func(s *store) bool { return hasAnyWord(s.images, names) })
+	return findStore(software.All(), func(s *software.Store) bool { return hasAnyWord(s.Images, names) })
 }
 
 // storeOfSigns recognizes a store in a custom image, and returns the evidence for it.
-func (c Container) storeOfSigns() (*store, string) {
+func (c Container) storeOfSigns() (*software.Store, string) {
 	var keys []string
 	for _, v := range c.Settings {
 		keys = append(keys, v.normalizedName())
 	}
 	// Clients are often named after their store, and share its variables. But they also have its address.
 	hasAddress := slices.ContainsFunc(keys, func(key string) bool { return storeOfKey(key) != nil && isAddress(key) })
-	for _, s := range stores {
-		if sign := c.signOf(s, hasAnyWord(s.variables, keys), hasAddress); sign != "" {
+	for _, s := range software.All() {
+		if sign := c.signOf(s, hasAnyWord(s.Variables, keys), hasAddress); sign != "" {
 			return s, sign
 		}
 	}
@@ -217,24 +223,24 @@ const ambiguousPorts = "9092 9200"
 
 // signOf returns the strongest evidence that the container runs the store s, or "". hasVariable means that it sets
 // one of the store's server variables. hasAddress means that it has a store's address, which suggests a client.
-func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
+func (c Container) signOf(s *software.Store, hasVariable, hasAddress bool) string {
 	image, _ := splitImage(c.Image)
 	names := wordsOf(c.Name + " " + path.Base(image))
-	hasProductName, hasDatabaseName := hasAnyWord(s.words, names), hasAnyWord("db database", names)
+	hasProductName, hasDatabaseName := hasAnyWord(s.Words, names), hasAnyWord("db database", names)
 	isNamedAsServer := hasProductName && !hasAddress
 	isPortConclusive := !hasAnyWord(ambiguousPorts, c.Ports) || hasVariable || isNamedAsServer
 	switch {
-	case hasWord(s.images, c.Name) && !hasAnyWord(webPorts, c.Ports):
+	case hasWord(s.Images, c.Name) && !hasAnyWord(webPorts, c.Ports):
 		return "its name"
 	case hasAnyWord(webPorts, c.Ports):
 		return ""
-	case hasAnyWord(s.ports, c.Ports) && isPortConclusive:
+	case hasAnyWord(s.Ports, c.Ports) && isPortConclusive:
 		return "its port"
-	case slices.ContainsFunc(c.Volumes, func(v string) bool { return hasWord(s.volumes, path.Clean(v)) }):
+	case slices.ContainsFunc(c.Volumes, func(v string) bool { return hasWord(s.Volumes, path.Clean(v)) }):
 		return "its volume"
 	case len(c.Ports) > 0:
 		return ""
-	case !hasAddress && hasAnyWord(s.probes, strings.Fields(strings.Join(c.Probe, " "))):
+	case !hasAddress && hasAnyWord(s.Probes, strings.Fields(strings.Join(c.Probe, " "))):
 		return "its health check"
 	case hasVariable && (hasDatabaseName || isNamedAsServer):
 		return "its name and variables"
@@ -246,7 +252,7 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 
 // endsInProduct reports whether an image is named after the store s, like shop-postgres and redis-replica but
 // unlike mongo-express.
-func endsInProduct(image string, s *store) bool {
+func endsInProduct(image string, s *software.Store) bool {
 	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return hasWord(memberRoleWords+" db server custom", word) })
-	return len(words) > 0 && hasWord(s.images, words[len(words)-1])
+	return len(words) > 0 && hasWord(s.Images, words[len(words)-1])
 }

@@ -3,6 +3,8 @@ package workload
 import (
 	"strings"
 	"testing"
+
+	"nines/experiments/internal/importer/software"
 )
 
 func settings(text string) (all []Setting) {
@@ -20,8 +22,8 @@ func TestIdentify(t *testing.T) {
 		role                                           Role
 	}{
 		{image: "registry.example/rhel9/postgresql-15:1", product: "postgres"},
-		{image: "mcr.microsoft.com/mssql/server:2022", product: OtherStore},
-		{image: "nats:2", product: OtherBroker},
+		{image: "mcr.microsoft.com/mssql/server:2022", product: software.OtherStore},
+		{image: "nats:2", product: software.OtherBroker},
 		{image: "acme/ledger", ports: "5432", product: "postgres"},
 		{image: "acme/ledger", volume: "/var/lib/mysql/", product: "mysql"},
 		{image: "acme/ledger", command: "/usr/bin/mongod --quiet", product: "mongodb"},
@@ -32,7 +34,7 @@ func TestIdentify(t *testing.T) {
 		{image: "percona/percona-xtradb-cluster", product: "mysql"},
 		{image: "citusdata/citus", product: "postgres"},
 		{image: "bitnami/valkey-cluster", product: "redis"},
-		{image: "acme/ledger", volume: "/opt/oracle/oradata", product: OtherStore},
+		{image: "acme/ledger", volume: "/opt/oracle/oradata", product: software.OtherStore},
 		{image: "patroni", command: "etcd --name one", product: "etcd"},
 		{image: "valkey/valkey", command: "sh -c valkey-server & redis-cli ping; wait", product: "redis"},
 

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/software"
 )
 
 // This file handles addresses that lead to no workload in the files. Miss records a missing call: a possible
@@ -89,7 +91,7 @@ func (s Setting) displayName() string {
 
 // recordUnresolved records a dependency that resolves to no workload: as an external store if it clearly is one, and
 // otherwise as a missing call. database is the product that a generic key such as DB_HOST refers to, or nil.
-func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
+func (w *Workload) recordUnresolved(s Setting, a Address, database *software.Store) {
 	about := a.store()
 	if about == nil && !a.isWeb() {
 		about = storeOfKey(s.normalizedName())
@@ -99,7 +101,7 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 	}
 	call := MissingCall{Name: s.displayName(), Kind: "service", store: about}
 	// A store that its cloud provider replicates, such as S3, must not be modelled as one machine.
-	isExternalStore := about != nil && !about.isProviderReplicated && (dottedHost.MatchString(a.Host) || a.storeByProtocol() != nil)
+	isExternalStore := about != nil && !about.Has(software.ProviderReplicated) && (dottedHost.MatchString(a.Host) || a.storeByProtocol() != nil)
 	switch {
 	case a.IsLocal():
 		w.hint(s, about)
@@ -107,7 +109,7 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 	case strings.Contains(a.Host, Unknown):
 		call.Why = "the host in " + s.displayName() + " depends on a variable or secret that the files do not give"
 	case isExternalStore:
-		outside := OutsideStore{s.displayName(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
+		outside := OutsideStore{s.displayName(), Program{Product: about.Kind, store: about}, sha256.Sum256([]byte(a.Host))}
 		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
 			w.Outside = append(w.Outside, outside)
 		}
@@ -116,7 +118,7 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 		call.Why = "the host in " + s.displayName() + " is not in the files"
 	}
 	if about != nil {
-		call.Kind = about.kind
+		call.Kind = about.Kind
 	}
 	w.Miss(call)
 }
@@ -126,10 +128,10 @@ func (w *Workload) recordUnresolved(s Setting, a Address, database *store) {
 const outsideMax = 10
 
 // impliedDatabase returns the product that a setting such as DB_PORT or DB_DRIVER implies, or nil.
-func impliedDatabase(settings []Setting) *store {
+func impliedDatabase(settings []Setting) *software.Store {
 	for _, s := range settings {
 		if driverKey.MatchString(s.Name) {
-			if found := cmp.Or(storeAtPort(s.Value), storeNamed(stores, s.Value)); found != nil {
+			if found := cmp.Or(storeAtPort(s.Value), storeNamed(software.All(), s.Value)); found != nil {
 				return found
 			}
 		}
@@ -140,9 +142,9 @@ func impliedDatabase(settings []Setting) *store {
 var driverKey = regexp.MustCompile(`(?i)(db|database|sql)_(port|driver|type|engine|dialect|adapter|vendor|client|connection)$`)
 
 // hint records that a setting suggests a store without giving its address. See dropExplainedHints.
-func (w *Workload) hint(s Setting, about *store) {
+func (w *Workload) hint(s Setting, about *software.Store) {
 	if w.Role != Proxy { // a proxy gets such settings only from a file that all share
-		w.Miss(MissingCall{Name: s.displayName(), Why: s.displayName() + " refers to a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
+		w.Miss(MissingCall{Name: s.displayName(), Why: s.displayName() + " refers to a store whose address is not in the files", Kind: about.Kind, store: about, isHint: true})
 	}
 }
 
@@ -161,9 +163,9 @@ func (w *Workload) inferCallFromName(s Setting) {
 			w.Miss(unclear)
 		}
 	case namesCalledAddress && s.Value != "":
-		unclear.Kind, unclear.store = about.kind, about
+		unclear.Kind, unclear.store = about.Kind, about
 		w.Miss(unclear)
-	case namesCalledAddress && genericDatabase.couldBe(Program{Product: about.kind, store: about}), // an empty address, to be filled in
+	case namesCalledAddress && couldBe(genericDatabase, Program{Product: about.Kind, store: about}), // an empty address, to be filled in
 		s.Value == Unknown,
 		credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)
@@ -176,6 +178,6 @@ func (w *Workload) inferObjectStore(s Setting) {
 	isVariable := storeOfKey(s.normalizedName()) == nil && !noAddress.MatchString(s.Value) && bucketSetting.MatchString(s.Name+"="+s.Value)
 	isInFile := s.isFile() && bucketSetting.MatchString(s.Value)
 	if isVariable || isInFile {
-		w.hint(s, storeNamed(stores, "s3"))
+		w.hint(s, storeNamed(software.All(), "s3"))
 	}
 }

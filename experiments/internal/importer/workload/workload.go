@@ -1,6 +1,9 @@
 package workload
 
-import "nines/experiments/document"
+import (
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/software"
+)
 
 // Workload is one system as manifests or Compose files describe it. Deployments behind one Service are one
 // workload.
@@ -46,11 +49,11 @@ type Workload struct {
 	Image     string // or what it is built from
 	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
-	knowsOwnAddress     bool    // its settings contain its own address, as a shared env file would
-	knowsSentinels      bool    // its settings mention Redis Sentinel
-	isAddressedByOthers bool    // another workload has its address, not just a startup dependency on it
-	calledAsStore       *store  // the store whose protocol its callers use, or nil
-	overruled           Program // what it was recognized as, if the user made it a service
+	knowsOwnAddress     bool            // its settings contain its own address, as a shared env file would
+	knowsSentinels      bool            // its settings mention Redis Sentinel
+	isAddressedByOthers bool            // another workload has its address, not just a startup dependency on it
+	calledAsStore       *software.Store // the store whose protocol its callers use, or nil
+	overruled           Program         // what it was recognized as, if the user made it a service
 }
 
 // Egress is how the calls of a workload reach their callees.
@@ -72,4 +75,4 @@ type Pool struct {
 }
 
 // IsDatabase reports whether the program is a database, as opposed to a cache, search index or broker.
-func (p Program) IsDatabase() bool { return p.Product != "" && genericDatabase.couldBe(p) }
+func (p Program) IsDatabase() bool { return p.Product != "" && couldBe(genericDatabase, p) }

@@ -22,7 +22,7 @@ func (c *change) waysToCall(caller, callee *document.Node) []*document.Node {
 	if endpoints := keys(callee.Get("endpoints")); endpoints != nil {
 		return []*document.Node{asking(endpoints[0])}
 	}
-	if verb := sideVerb(callee); verb != "" && isService(caller) && slices.ContainsFunc(callees(caller), c.isDatabase) {
+	if verb := c.sideVerb(callee); verb != "" && isService(caller) && slices.ContainsFunc(callees(caller), c.isDatabase) {
 		return []*document.Node{asking(verb)}
 	} else if verb != "" {
 		return []*document.Node{document.NewMap(), asking(verb)}
@@ -31,14 +31,13 @@ func (c *change) waysToCall(caller, callee *document.Node) []*document.Node {
 }
 
 // sideVerb returns what a service asks of a system that stands beside its database. It is empty if the palette does not say.
-func sideVerb(system *document.Node) string {
-	_, listed := embedded("palette")
-	return text(listed.Get(text(system.Get("kind"))).Get("asks"))
+func (f *file) sideVerb(system *document.Node) string {
+	return text(listing(f.registry, text(system.Get("kind"))).Get("asks"))
 }
 
 // isDatabase also holds for a cache in front of one.
 func (c *change) isDatabase(name string) bool {
-	return !c.canCall(c.system(name)) && sideVerb(c.system(name)) == "" || c.storeBehind(name) != ""
+	return !c.canCall(c.system(name)) && c.sideVerb(c.system(name)) == "" || c.storeBehind(name) != ""
 }
 
 // addCall adds a call, and fits the other calls of the caller to it.
@@ -58,7 +57,7 @@ func (c *change) addCall(caller, callee string, call *document.Node) {
 // depend on whether Redis or a queue was added before the database or after it.
 func (c *change) setAside(caller string) {
 	for _, name := range callees(c.system(caller)) {
-		verb, all := sideVerb(c.system(name)), callsTo(c.system(caller), name)
+		verb, all := c.sideVerb(c.system(name)), callsTo(c.system(caller), name)
 		if passesOn := len(all) == 1 && all[0].Get("do") == nil; passesOn && verb != "" && c.storeBehind(name) == "" {
 			c.putPolicy(caller, name, "do", document.NewText(verb))
 			c.noteCall(caller, name, callsTo(c.system(caller), name)[0])
@@ -142,7 +141,7 @@ func (f *file) withCall(system *document.Node, callee string, call *document.Nod
 	key := callKey(f.paramsOf(system))
 	if key == "groups" {
 		// A single consumer would be a single point that no form can mend. A group's name may not end in a number.
-		_, _, consumers := beginning(serviceItem, len(f.zones()))
+		_, _, consumers := f.beginning(serviceItem, len(f.zones()))
 		group := document.NewMap(entry("consumers", strconv.Itoa(consumers)), document.NewEntry("calls", document.NewMap(document.NewEntry(callee, call))))
 		return yamledit.With(system, []string{key, callee + "-group"}, group)
 	}

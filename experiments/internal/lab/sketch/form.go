@@ -188,7 +188,7 @@ func (f *file) mainKeys(system *document.Node) []string {
 	if err != nil {
 		in = intro.Plain(kind)
 	}
-	_, first, _ := beginning(kind.Kind, 0)
+	_, first, _ := f.beginning(kind.Kind, 0)
 	names := keys(document.NewMap(first...))
 	for _, p := range in.Keys {
 		if p.Name != placesKey(in.Keys) && !slices.Contains(names, p.Name) {

@@ -3,6 +3,7 @@ package sketch
 import (
 	"cmp"
 	"embed"
+	"math"
 	"slices"
 	"strconv"
 
@@ -50,28 +51,34 @@ const usersItem, serviceItem, cacheItem = "users", "service", cacheKind
 // redisItem is a store, until it is connected to another one.
 const redisItem = "redis"
 
-// NewPalette returns the templates, and the items in the order of palette.yaml.
+// NewPalette returns the templates, and the items in the order of their places.
 func NewPalette(reg *experiments.Registry) (p Palette) {
 	for _, name := range []string{"empty", "web-shop", "pipeline", "two-regions", "replicated-store"} {
 		text, tree := embedded("templates/" + name)
 		p.Templates = append(p.Templates, Template{name, language.Both(tree.Get("title").Text), text})
 	}
-	_, listed := embedded("palette")
-	p.Items = []Item{{usersItem, "Users"}, {serviceItem, "Service"}}
-	for _, name := range slices.Concat(keys(listed), product.Names(reg)) {
-		if name == cacheItem {
-			p.Items = append(p.Items, Item{name, "Redis cache"})
-		} else if found := product.Find(reg, name); found != nil && !slices.ContainsFunc(p.Items, func(i Item) bool { return i.Name == name }) {
-			p.Items = append(p.Items, Item{name, language.Both(found.Title)})
-		}
+	p.Items = []Item{{usersItem, "Users"}, {serviceItem, "Service"}, {cacheItem, "Redis cache"}}
+	for _, one := range product.All(reg) {
+		p.Items = append(p.Items, Item{one.Name, language.Both(one.Title)})
 	}
+	places := map[Item]int{}
+	for _, item := range p.Items {
+		place, _ := strconv.Atoi(text(listing(reg, item.Name).Get("place"))) // 0 without one
+		places[item] = cmp.Or(place, math.MaxInt)
+	}
+	slices.SortStableFunc(p.Items, func(a, b Item) int { return cmp.Compare(places[a], places[b]) })
 	return p
 }
 
-// beginning returns the names that an item may get, its keys, and its number of machines.
-func beginning(item string, zones int) (names []string, entries []document.Entry, size int) {
+// listing returns what palette.yaml or the file of a product says of an item, or nil.
+func listing(reg *experiments.Registry, item string) *document.Node {
 	_, listed := embedded("palette")
-	own := listed.Get(item)
+	return cmp.Or(listed.Get(item), product.Open(reg, item).Section(product.DesignerSection))
+}
+
+// beginning returns the names that an item may get, its keys, and its number of machines.
+func (f *file) beginning(item string, zones int) (names []string, entries []document.Entry, size int) {
+	own := listing(f.registry, item)
 	if own == nil {
 		return []string{item}, nil, 1
 	}

@@ -99,7 +99,7 @@ func (c *change) addSystem(item string) (name string, err error) {
 	if _, p := c.kindOf(system); p == nil && item != serviceItem && item != cacheItem {
 		return "", fmt.Errorf("the palette has no %q", item)
 	}
-	names, more, size := beginning(item, len(c.zones()))
+	names, more, size := c.beginning(item, len(c.zones()))
 	if len(yamledit.Entries(c.design.Get("systems"))) > 0 && item == serviceItem {
 		names = names[1:] // only the first one faces the users
 	}
@@ -125,7 +125,7 @@ func (c *change) addUsers() (err error) {
 		}
 		c.note("Users need a system to call, so service %q was added too.", target)
 	}
-	names, more, _ := beginning(usersItem, 0)
+	names, more, _ := c.beginning(usersItem, 0)
 	name := c.unused(names...)
 	isFirst := c.design.Get("load") == nil && c.design.Get("expect") == nil
 	if c.put(document.NewMap(slices.Insert(more, 0, entry("calls", target))...), "load", name); isFirst {

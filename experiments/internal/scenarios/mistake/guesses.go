@@ -36,10 +36,13 @@ var guesses = sync.OnceValue(func() (all []guess) {
 
 var separators = strings.NewReplacer("-", "", "_", "", " ", "")
 
+// Plain returns a word in lower case and without separators, as guesses are written.
+func Plain(word string) string { return separators.Replace(strings.ToLower(word)) }
+
 // Likely returns what was probably meant by a word that is none of names, and what else helps.
 // Both may be empty.
 func Likely(word string, names []string) (meant, hint string) {
-	plain, near := separators.Replace(strings.ToLower(word)), words.Nearest(word, names)
+	plain, near := Plain(word), words.Nearest(word, names)
 	if near != "" && separators.Replace(near) == plain {
 		return near, ""
 	}

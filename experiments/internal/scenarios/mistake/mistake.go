@@ -67,10 +67,16 @@ func Lacks(key, hint string) Error {
 func (e Error) Among(known []string) Error {
 	switch e.Meant, e.Hint = Likely(e.Name, known); {
 	case e.Meant != "":
-		e.Message = fmt.Sprintf("%s; did you mean %q?", e.Message, e.Meant)
+		return e.Suggesting(e.Meant)
 	case len(known) > 0 && e.Hint == "":
 		return e.Listing(known)
 	}
+	return e
+}
+
+// Suggesting adds the name that was probably meant.
+func (e Error) Suggesting(meant string) Error {
+	e.Meant, e.Message = meant, fmt.Sprintf("%s; did you mean %q?", e.Message, meant)
 	return e
 }
 

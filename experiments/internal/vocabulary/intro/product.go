@@ -2,15 +2,12 @@ package intro
 
 import (
 	"cmp"
-	_ "embed"
 	"strconv"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/vocabulary/product"
 )
-
-//go:embed products.yaml
-var products []byte
 
 // Product is the introduction to a product.
 type Product struct {
@@ -27,10 +24,10 @@ type Failover struct{ Kill, Crash Seconds }
 // Seconds is a range of whole seconds.
 type Seconds struct{ Min, Max int }
 
-// OfProduct returns the written introduction to a product. A product that another program has
-// added gets a generic scenario and its first settings.
+// OfProduct returns the written introduction to a product. A product whose file has none
+// gets a generic scenario and its first settings.
 func OfProduct(p *product.Product) Product {
-	entry := embedded("products.yaml", products).Get(p.Name)
+	entry := writtenFor(p)
 	if entry == nil {
 		in := Product{Example: plainScenario(cmp.Or(p.Example, "{kind: "+p.Name+"}"))}
 		for _, s := range p.Settings[:min(len(p.Settings), MainMax)] {
@@ -48,6 +45,12 @@ func OfProduct(p *product.Product) Product {
 		in.Failover = &Failover{Kill: seconds(n.Get("kill")), Crash: seconds(n.Get("crash"))}
 	}
 	return in
+}
+
+// writtenFor returns the section of a product's file that introduces it, or nil.
+func writtenFor(p *product.Product) *document.Node {
+	ownKind := &experiments.Registry{Systems: []*experiments.System{p.Kind}}
+	return product.Open(ownKind, p.Name).Section(product.IntroductionSection)
 }
 
 func seconds(pair *document.Node) Seconds {

@@ -48,8 +48,8 @@ func TestExamplesRun(t *testing.T) {
 	for _, p := range product.All(registry) {
 		in := OfProduct(p)
 		examples[p.Name] = in.Example
-		if written := embedded("products.yaml", products).Get(p.Name).Get("main"); written == nil || len(written.Entries) != len(in.Main) {
-			t.Errorf("products.yaml lacks %s, or names a setting that it does not have", p.Name)
+		if written := writtenFor(p).Get("main"); written == nil || len(written.Entries) != len(in.Main) {
+			t.Errorf("%s has no introduction, or that names a setting that it does not have", p.Name)
 		}
 	}
 	for name, example := range examples {

@@ -25,8 +25,8 @@ func readArchitecture(r *document.Reader, n *document.Node) Architecture {
 	f := r.Map(n)
 	defer f.Done()
 	return Architecture{
-		Title: r.String(f.Need("title")), settings: texts(r, f.Need("settings")),
-		values: document.Read(r, f.Get("values"), "a regular expression", regexp.Compile), unless: texts(r, f.Get("unless-off")),
+		Title: r.String(f.Need("title")), settings: Texts(r, f.Need("settings")),
+		values: document.Read(r, f.Get("values"), "a regular expression", regexp.Compile), unless: Texts(r, f.Get("unless-off")),
 		described: r.String(f.Get("described")),
 	}
 }

@@ -13,7 +13,7 @@ import (
 // that is equal to no other, and its condition would never hold.
 func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 	table := p.Kind.New().Params()
-	owner, _ := shipped(reg, p.Name)
+	owner := Open(reg, p.Name).Kind
 	for i, c := range slices.Concat(p.cases, p.conditions) {
 		r.Entries(c.keys)
 		tokens := strings.Fields(r.String(c.when))

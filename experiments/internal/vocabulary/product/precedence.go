@@ -45,7 +45,7 @@ func (s scopes) scopeOf(steps []string) scope {
 }
 
 func readScopes(r *document.Reader, specific, general *document.Node) scopes {
-	return scopes{texts(r, specific), texts(r, general)}
+	return scopes{Texts(r, specific), Texts(r, general)}
 }
 
 // Overrides tells whether a value wins over another of the same setting, in whichever order they are

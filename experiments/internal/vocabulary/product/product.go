@@ -8,7 +8,6 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/trees"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -25,7 +24,7 @@ type Product struct {
 	Differences    []experiments.Difference
 	Architectures  []Architecture
 
-	Text string         // the shipped file, whose comments give the sources; empty if a scenario holds the product
+	Text string         // the shipped definition, whose comments give the sources; empty if a scenario holds the product
 	Tree *document.Node // what a stored scenario keeps
 
 	sections   []string // of real files, which may stand before the name of a setting
@@ -64,41 +63,25 @@ func All(reg *experiments.Registry) (all []*Product) {
 	return all
 }
 
-// shipped returns the file of a product, and the first kind that has it. A program's own kind
-// comes later, so it cannot take over the products of a kind whose name it bears.
-func shipped(reg *experiments.Registry, name string) (*experiments.System, []byte) {
-	for _, kind := range reg.Systems {
-		if kind.Files == nil {
-			continue
-		}
-		if raw, err := fs.ReadFile(kind.Files, folder+"/"+name+".yaml"); err == nil {
-			return kind, raw
-		}
-	}
-	return nil, nil
-}
-
 // Find returns a shipped product. It returns nil if there is none, or if a kind has that name.
 // It panics if the file is wrong, because that is a part of the program.
 func Find(reg *experiments.Registry, name string) *Product {
 	if reg.System(name) != nil {
 		return nil
 	}
-	kind, raw := shipped(reg, name)
-	if kind == nil {
+	file := Open(reg, name)
+	if file.Kind == nil {
 		return nil
 	}
-	root, err := trees.Shipped(name+".yaml", raw)
-	if err != nil {
-		panic("product: " + err.Error())
-	}
+	kind, text := file.Kind, file.definition()
+	root := file.parse(text)
 	r := new(document.Reader)
 	tree := document.NewMap(slices.Concat([]document.Entry{document.NewEntry("kind", &document.Node{Kind: document.Text, Text: kind.Kind, Pos: root.Pos})}, root.Entries)...)
 	p := Read(r, reg, name, tree)
 	if p == nil {
 		panic("product: " + r.Err().Error())
 	}
-	p.Text = string(raw)
+	p.Text = text
 	return p
 }
 
@@ -109,7 +92,7 @@ func Read(r *document.Reader, reg *experiments.Registry, name string, n *documen
 		Name: name, Title: r.String(f.Need("title")), Version: r.String(f.Get("version")), About: r.String(f.Get("about")),
 		Measured: r.String(f.Get("measured")), Example: r.String(f.Get("example")), Tree: n, cases: []clause{{keys: f.Get("keys")}},
 	}
-	p.sections = texts(r, f.Get("sections"))
+	p.sections = Texts(r, f.Get("sections"))
 	p.scopes = readScopes(r, f.Get("specific"), f.Get("general"))
 	for _, item := range r.List(f.Get("architectures")) {
 		p.Architectures = append(p.Architectures, readArchitecture(r, item))
@@ -119,7 +102,8 @@ func Read(r *document.Reader, reg *experiments.Registry, name string, n *documen
 		kinds = append(kinds, kind.Kind)
 	}
 	kind := r.OneOf(f.Need("kind"), kinds...)
-	if p.Kind, _ = shipped(reg, name); p.Kind == nil || p.Kind.Kind != kind {
+	p.Kind = Open(reg, name).Kind
+	if p.Kind == nil || p.Kind.Kind != kind {
 		p.Kind = reg.System(kind)
 	}
 	for _, e := range r.Entries(f.Get("settings")) {

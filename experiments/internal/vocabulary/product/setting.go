@@ -38,11 +38,11 @@ func readSetting(r *document.Reader, e document.Entry) Setting {
 	f := r.Map(e.Value)
 	defer f.Done()
 	s := Setting{
-		Name: e.Key.Text, Also: texts(r, f.Get("also")), Unit: r.String(f.Get("unit")), Values: texts(r, f.Get("values")), Doc: r.String(f.Get("doc")),
-		Source: r.String(f.Get("source")), most: math.Inf(1), outside: texts(r, f.Get("outside")),
+		Name: e.Key.Text, Also: Texts(r, f.Get("also")), Unit: r.String(f.Get("unit")), Values: Texts(r, f.Get("values")), Doc: r.String(f.Get("doc")),
+		Source: r.String(f.Get("source")), most: math.Inf(1), outside: Texts(r, f.Get("outside")),
 	}
 	s.Numeric = f.Get("min") != nil || f.Get("max") != nil || f.Get("unit") != nil
-	s.precedence = precedence{readScopes(r, f.Get("specific"), f.Get("general")), r.Bool(f.Get("lowest")), texts(r, f.Get("yields-to"))}
+	s.precedence = precedence{readScopes(r, f.Get("specific"), f.Get("general")), r.Bool(f.Get("lowest")), Texts(r, f.Get("yields-to"))}
 	s.named = r.Bool(f.Get("named"))
 	s.repeats, s.bySite = r.Bool(f.Get("repeats")), readBySite(r, f.Get("by-site"))
 	s.unit = document.Read(r, f.Get("unit"), "a unit of time", func(text string) (time.Duration, error) { return sim.ParseDuration("1" + text) })
@@ -54,7 +54,8 @@ func readSetting(r *document.Reader, e document.Entry) Setting {
 	return s
 }
 
-func texts(r *document.Reader, list *document.Node) (all []string) {
+// Texts reads a list of words, which may be absent.
+func Texts(r *document.Reader, list *document.Node) (all []string) {
 	for _, item := range r.List(list) {
 		all = append(all, r.String(item))
 	}

@@ -28,3 +28,25 @@ differences:
     when: hit(crash|kill|pause|amnesia) > 0 and machines - hit(crash|kill|pause|amnesia) > 1
     text: Real clients spread a failed server's keys over all other servers, or do not move them. In the model one machine gets them all.
   - {text: "memcached limits memory in bytes, and evicts within each slab class. In the model `size` is a number of items."}
+introduction:
+  main:
+    memory-limit: "memory for items on each machine, in MB"
+    exptime: "time to live of an item; 0 means no expiry"
+    conn-limit: "maximum number of connections to a machine"
+  example: |
+    systems:
+      front: {kind: memcached, machines: 3, calls: [db], settings: {exptime: 60}}
+      db: {kind: postgres, machines: 1}
+    load: {users: {calls: front, open: 100/s, reads: 95%, keys: uniform(100)}}
+    measure: {to: 30s, report: [yield(users), hit-rate(front)]}
+designer: {place: 70, names: [cache], size: 1, asks: read}
+importer:
+  precedence: 90
+  images: [memcached]
+  words: [memcached, memcache]
+  ports: [11211]
+  commands: [memcached]
+  resources: [memcache]
+  span-systems: {memcached: [memcache]}
+  traits: [cache]
+  size-key: machines

@@ -40,3 +40,27 @@ differences:
   - {text: "ZooKeeper orders writes with Zab. The model uses Raft with ZooKeeper's timeouts."}
   - {text: "A client can close its session to release its locks. In the model sessions only expire, and workloads have no sessions."}
   - {text: "Observers, the read-only mode and transactions are not modelled. Membership changes (join, leave) work as in Raft."}
+names:
+  suggested-for: [zk]
+introduction:
+  main:
+    tickTime: "the unit of ZooKeeper's timeouts"
+    syncLimit: "ticks until followers give up on a silent leader"
+    sessionTimeout: "session timeout that clients request"
+  failover:
+    kill: [0, 1] # connections break at once, and an election takes 200ms
+    crash: [10, 11] # tickTime * syncLimit, and the election
+  example: |
+    systems: {db: {kind: zookeeper, machines: 3}}
+    load: {users: {calls: db, open: 10/s, reads: 0%}}
+    faults: {outage: {crash: db.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(db)]}
+designer: {place: 110, names: [coordinator], size: 3}
+importer:
+  precedence: 70
+  images: [zookeeper, cp-zookeeper]
+  words: [zookeeper, zk]
+  ports: [2181]
+  resources: [zookeeper]
+  span-words: [zookeeper]
+  traits: [peers]

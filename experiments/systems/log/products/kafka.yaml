@@ -84,3 +84,32 @@ differences:
     text: A broker that is shut down cleanly hands off leadership at once. In the model `kill` is always SIGKILL.
   - text: With auto.offset.reset=latest, a new consumer group skips existing records. In the model it reads them.
   - text: Transactions, static membership and cooperative rebalancing are not modelled.
+names:
+  suggested-for: [redpanda, kinesis, pulsar, stream, topic]
+introduction:
+  main:
+    broker.session.timeout.ms: "time until a failed leader is replaced"
+    request.timeout.ms: "time a producer waits for a crashed broker"
+    min.insync.replicas: "in-sync replicas needed to accept a write"
+  failover:
+    kill: [7, 11] # broker.session.timeout.ms since the last heartbeat, and the backoff of the producer
+    crash: [29, 31] # request.timeout.ms, although a new leader is ready earlier
+  example: |
+    systems: {events: {kind: kafka, brokers: 3}}
+    load: {users: {calls: events, open: 10/s}}
+    faults: {outage: {crash: events.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(events)]}
+designer: {place: 80, names: [events], size: 3, asks: publish, keys: {settings: {num.partitions: 3}}}
+importer:
+  precedence: 50
+  images: [kafka, cp-kafka, cp-server, kafka-native]
+  words: [kafka]
+  ports: [9092, 29092]
+  commands: [kafka-server-start.sh]
+  variables: [kafka_advertised_listeners, kafka_cfg_advertised_listeners]
+  client-commands: [kafka-topics, kafka-console]
+  server-commands: [kafka-server-start]
+  resources: [kafka]
+  span-systems: {kafka: []}
+  traits: [peers]
+  size-key: brokers

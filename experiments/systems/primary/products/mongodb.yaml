@@ -78,3 +78,41 @@ differences:
   - id: lagging-takeover
     when: given(prefer) and given(lag) and events(switchover) > 0
     text: In a priority takeover, the member must be within 2s of the primary, which accepts writes until the election. The model does a switchover instead.
+names:
+  aliases: [mongo]
+  suggested-for: [documentdb]
+  search-terms: [副本集]
+introduction:
+  main:
+    electionTimeoutMillis: "time without a primary before an election"
+    w: "write concern: members that a write waits for"
+    readPreference: "which members serve reads"
+  failover:
+    kill: [10, 13] # electionTimeoutMillis, a random 15% more, and up to 1s for the promotion
+    crash: [17, 23] # fetches from the silent primary must time out too (takeover.linger, takeover.catch-up)
+  example: |
+    systems: {db: {kind: mongodb, machines: 3}}
+    load: {users: {calls: db, open: 10/s, reads: 0%}}
+    faults: {outage: {crash: db.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(db)]}
+designer: {place: 30, names: [db], size: 1}
+importer:
+  precedence: 40
+  images: [mongo, mongodb, mongodb-community-server, percona-server-mongodb]
+  words: [mongo, mongodb]
+  ports: [27017]
+  commands: [mongod]
+  probes: [mongosh]
+  variables: [mongo_initdb_root_username, mongo_initdb_database]
+  volumes: [/data/configdb, /bitnami/mongodb]  # applications also use /data/db
+  client-commands: [mongosh, mongoimport, mongorestore, mongo --host]
+  server-commands: [mongod]
+  resources: [mongo]
+  span-systems: {mongodb: [mongo]}
+  traits: [database]
+  failover:  # from MongoDB's manual, and from Bitnami's scripts
+    program: '--replset|replsetname'
+    # A replica set name alone does not enable replication. Bitnami's chart sets the mode in a script, so there only
+    # the initial primary's host is visible.
+    setting: '^mongodb_(replica_set_mode|initial_primary_host)=.'
+    plain-image: mongo

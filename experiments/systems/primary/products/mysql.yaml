@@ -87,3 +87,35 @@ differences:
   - text: A replica is promoted however far it is behind, as with Orchestrator's default of 0 for FailMasterPromotionOnLagMinutes.
   - text: With a heartbeat table, Orchestrator can detect an unresponsive source before replica_net_timeout. The model cannot.
   - text: By default Orchestrator does not fail over. The model does, as if RecoverMasterClusterFilters named the cluster.
+names:
+  aliases: [mariadb]
+  suggested-for: [percona]
+  search-terms: [innodb, 半同步]
+introduction:
+  main:
+    replica_net_timeout: "time to detect a crashed source"
+    InstancePollSeconds: "time to detect a killed source"
+    rpl_semi_sync_source_enabled: "semi-synchronous replication"
+  failover:
+    kill: [7, 12] # InstancePollSeconds, and 2s to 7s for the promotion
+    crash: [62, 67] # replica_net_timeout, and the same promotion
+  example: |
+    systems: {db: {kind: mysql, machines: 3}}
+    load: {users: {calls: db, open: 10/s, reads: 0%}}
+    faults: {outage: {crash: db.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(db)]}
+designer: {place: 20, names: [db], size: 1}
+importer:
+  precedence: 20
+  images: [mysql, mysql-server, mariadb, mariadb-galera, mariadb-aria, percona, percona-server, percona-xtradb-cluster]
+  words: [mysql, mysql2, mariadb]
+  ports: [3306]
+  commands: [mysqld, mariadbd]
+  probes: [mysqladmin, mariadb-admin]
+  variables: [mysql_root_password, mysql_root_password_file, mysql_random_root_password, mysql_allow_empty_password, mariadb_root_password]
+  volumes: [/var/lib/mysql, /bitnami/mysql, /bitnami/mariadb]
+  client-commands: [mysqldump]
+  server-commands: [mysqld, mariadbd]
+  resources: [maria]
+  span-systems: {mysql: [], mariadb: []}
+  traits: [database, fixed-address]

@@ -131,3 +131,39 @@ differences:
   - id: local-restart
     when: hit(kill:leader) > 0 and events(takeover) > events(switchover)
     text: If only PostgreSQL crashes, Patroni restarts it, and fails over after primary_start_timeout. The fault `kill` stops Patroni too.
+names:
+  aliases: [postgresql, pg, patroni]
+  suggested-for: [pgsql, psql]
+introduction:
+  main:
+    ttl: "lifetime of the leader key; sets the failover time"
+    loop_wait: "time between renewals of the leader key"
+    synchronous_mode: "commits wait for a standby while one is up"
+  failover:
+    kill: [20, 31] # the key expires after ttl - loop_wait to ttl, and promotion takes up to 1.2s
+    crash: [22, 33] # 2s more, to probe the old primary
+  example: |
+    systems: {db: {kind: postgres, machines: 3}}
+    load: {users: {calls: db, open: 10/s, reads: 0%}}
+    faults: {outage: {crash: db.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(db)]}
+designer: {place: 10, names: [db], size: 1}
+importer:
+  precedence: 10
+  images: [postgres, postgresql, postgis, pgvector, pgvecto-rs, pgautoupgrade, timescaledb, timescaledb-ha, postgresql-repmgr, patroni, spilo, citus]
+  words: [postgres, postgresql, postgis, pgsql, pg, pghost, pguser, pgpassword, timescale]
+  ports: [5432]
+  commands: [postgres, patroni]
+  probes: [pg_isready]
+  variables: [pgdata, postgres_password, postgres_password_file, postgres_db, postgres_host_auth_method, postgresql_password]
+  volumes: [/var/lib/postgresql, /var/lib/postgresql/data, /var/lib/pgsql/data, /bitnami/postgresql]
+  client-commands: [psql, pg_dump, pg_dumpall]
+  server-commands: [exec postgres]
+  resources: [postgres]
+  span-systems: {postgresql: [postgres]}
+  traits: [database, fixed-address]
+  failover:  # from the manuals of Patroni, Spilo and repmgr, and from Bitnami's scripts
+    # The command repmgr only registers and clones. It takes its daemon to promote.
+    program: '^\S*(patroni|spilo|repmgr)|[\s/](patroni|repmgrd)($|[\s;"''])'
+    setting: '^(patroni_(scope|name|configuration)|patroni[\w-]*\.ya?ml|spilo_configuration|repmgr_partner_nodes)='
+    plain-image: postgres

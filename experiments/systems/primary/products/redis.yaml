@@ -86,3 +86,33 @@ differences:
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real master serves without Sentinel. With `elect` it stops without the coordinator, so fewer writes are accepted or lost.
   - text: Eviction, expiry, WAIT and Redis Cluster are not modelled. For a cache with hits and misses, use the kind `cache`.
+names:
+  aliases: [sentinel, valkey]
+  suggested-for: [keydb, elasticache]
+  search-terms: [哨兵]
+introduction:
+  main:
+    down-after-milliseconds: "time until Sentinel starts a failover"
+    appendonly: "log writes to disk (AOF)"
+    min-replicas-to-write: "reject writes with fewer replicas than this"
+  failover:
+    kill: [31, 32] # down-after-milliseconds, and 0.9s to 1.4s for the promotion
+    crash: [31, 33] # up to 1s more, until the next ping
+  example: |
+    systems: {db: {kind: redis, machines: 3}}
+    load: {users: {calls: db, open: 10/s, reads: 0%}}
+    faults: {outage: {crash: db.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(db)]}
+designer: {place: 50, names: [redis], size: 1, asks: read}
+importer:
+  precedence: 30
+  images: [redis, valkey, keydb, dragonfly, redis-stack, redis-stack-server, redis-cluster, valkey-cluster]
+  words: [redis, rediss, valkey]
+  ports: [6379, 6380, 26379]
+  commands: [redis-server, valkey-server]
+  probes: [redis-cli, valkey-cli]
+  client-commands: [redis-cli]
+  server-commands: [redis-server, valkey-server]
+  resources: [redis, valkey, dragonfly]
+  span-systems: {redis: [], valkey: []}
+  traits: [cache, holds-jobs, fixed-address]

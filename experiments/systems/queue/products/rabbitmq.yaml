@@ -79,3 +79,33 @@ differences:
     direction: optimistic
     when: machines > 3 and hit(crash|kill|pause|amnesia) > 1
     text: By default a real queue has only 3 replicas, so losing 2 nodes can stop it.
+names:
+  suggested-for: [rabbit, amqp, activemq]
+introduction:
+  main:
+    aten.poll_interval: "time between checks for a silent leader"
+    delivery-limit: "redeliveries before a message is given up"
+    prefetch_count: "unacknowledged messages per consumer"
+  failover:
+    kill: [0, 1] # followers notice at once, and wait 100ms to 600ms
+    crash: [5, 12] # one to two aten.poll_interval, up to 1s more, and the election
+  example: |
+    systems: {jobs: {kind: rabbitmq, machines: 3}}
+    load: {users: {calls: jobs, open: 10/s}}
+    faults: {outage: {crash: jobs.leader, at: 20s}}
+    measure: {to: 2m, report: [downtime(users), lost(jobs)]}
+designer: {place: 90, names: [jobs], size: 1, asks: publish}
+importer:
+  precedence: 60
+  images: [rabbitmq]
+  words: [rabbitmq, rabbit, amqp, amqps, pyamqp]
+  ports: [5672, 5671]
+  commands: [rabbitmq-server]
+  probes: [rabbitmq-diagnostics]
+  variables: [rabbitmq_default_user, rabbitmq_erlang_cookie]
+  volumes: [/var/lib/rabbitmq]
+  resources: [rabbit]
+  span-systems: {rabbitmq: []}
+  span-words: [amqp]
+  traits: [peers, fixed-address]
+  size-key: machines

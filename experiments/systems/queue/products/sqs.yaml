@@ -41,3 +41,21 @@ differences:
     when: FifoQueue = true and hit(crash|kill|pause|partition) > 0
     text: A FIFO queue drops duplicates sent within 5 minutes. In the model such a message is handled twice.
   - text: Real workers poll at any rate, and can extend the visibility timeout. In the model `prefetch` (10) limits each machine.
+introduction:
+  main:
+    VisibilityTimeout: "time until an undeleted message is redelivered"
+    maxReceiveCount: "deliveries before a message is dead-lettered"
+    FifoQueue: "deliver messages in order"
+  example: |
+    systems:
+      jobs: {kind: sqs, calls: [worker], settings: {VisibilityTimeout: 5}}
+      worker: {kind: service, threads: 4, service: exponential(50ms)}
+    load: {users: {calls: jobs, open: 20/s}}
+    faults: {outage: {crash: worker, at: 10s, for: 10s}}
+    measure: {to: 60s, report: [fulfilled(users), backlog(jobs)]}
+designer: {place: 100, names: [jobs], size: 0, asks: publish}
+importer:
+  precedence: 110
+  words: [sqs]
+  span-words: [sqs, aws_sqs, aws.sqs, amazonsqs]
+  traits: [managed, http]

@@ -64,3 +64,27 @@ differences:
   - text: A keyspace created without a replication_factor has one replica. In the model it has up to 3.
   - {text: "Gossip detects failed nodes, and reads time out after 5s. The model uses write_request_timeout for both."}
   - {text: "Lightweight transactions, counters, compaction and nodes that join are not modelled."}
+names:
+  suggested-for: [scylla, scylladb]
+introduction:
+  main:
+    replication_factor: "replicas that store each key"
+    consistency: "consistency level of reads and writes"
+    hinted_handoff_enabled: "keep writes for a replica that is down"
+  example: |
+    systems: {db: {kind: cassandra, machines: 3, settings: {consistency: QUORUM}}}
+    load: {users: {calls: db, open: 50/s, keys: uniform(100)}}
+    faults: {outage: {crash: random(1), at: 10s, for: 10s}}
+    measure: {to: 30s, report: [yield(users), stale(users)]}
+designer: {place: 40, names: [store], size: 3}
+importer:
+  precedence: 80
+  images: [cassandra, scylla]
+  words: [cassandra, scylla]
+  ports: [9042]
+  volumes: [/var/lib/cassandra]
+  client-commands: [cqlsh]
+  resources: [cassandra, scylla]
+  span-systems: {cassandra: []}
+  span-words: [scylladb]
+  traits: [database, peers]
