@@ -117,27 +117,11 @@ func (p *Page) wholeProduct(one *product.Product) {
 		others = append(others, table.Row{"  " + a.Title, a.Condition()})
 	}
 	p.titledTable("These architectures are not modelled. If your settings select one, all verdicts are undecided. Each is listed with the settings that select it:", others)
-	if keys := sections(one.Text, "keys", "cases"); keys != "" {
+	if keys, _ := product.Sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
 		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Each entry under `cases` applies if its condition (`when`) holds. Later entries override earlier ones, and the keys in your scenario override them all:")
 		p.indented(keys)
 	}
-}
-
-// sections extracts the given top-level keys from a YAML text. It works on lines instead of
-// parsing, to keep the comments, which cite the source of each value.
-func sections(yaml string, keys ...string) (text string) {
-	wanted := false
-	for line := range strings.Lines(yaml) {
-		key, _, hasColon := strings.Cut(line, ":")
-		if isTopLevelKey := hasColon && !strings.ContainsAny(line[:1], " #-"); isTopLevelKey {
-			wanted = slices.Contains(keys, key)
-		}
-		if wanted {
-			text += line
-		}
-	}
-	return text
 }
 
 // settings returns the meanings of name as a setting, one for each product that has it. This

@@ -27,10 +27,12 @@ func (c Catalog) Search(query string) search.Result { return search.New(c.search
 // searchable returns the entries of the search index.
 func (c Catalog) searchable() (all []search.Entry) {
 	for _, s := range c.Subjects() {
+		var terms []string
 		if s.Kind == "product" {
+			terms = product.Open(c.Registry, s.Name).OtherNames().Terms
 			s.Sentence += ". " + product.Find(c.Registry, s.Name).About
 		}
-		all = append(all, search.Entry{Name: s.Name, Kind: s.Kind, Summary: s.Sentence, Text: c.prose(s)})
+		all = append(all, search.Entry{Name: s.Name, Kind: s.Kind, Summary: s.Sentence, Text: c.prose(s), Terms: terms})
 	}
 	seen := make(map[[2]string]bool) // by name and text: keys such as retry occur in many places
 	c.eachKey(func(place keyPlace, p param.Param, among []param.Param) {

@@ -122,6 +122,7 @@ func TestSearch(t *testing.T) {
 	index := search.New(entries)
 	for query, want := range map[string]string{
 		"SLA": "nines", "zero downtime": "downtime", "fail-over": "failover", "hinted handoff": "cassandra", "memory leak": "leak", "write skew": "write skew",
+		"patroni": "postgres", "innodb": "mysql", "哨兵": "redis",
 		"服务熔断": "breaker", "校验盘": "parity-disk", "single point of failure": "spof",
 		"一致性哈希": "num_tokens", "json schema": "schema", "synonyms": "synonyms",
 		"bad minutes": "risks", "error budget": "nines", "confidence interval": "statistics", "workload": "load", "standby": "primary",

@@ -9,7 +9,10 @@ import (
 )
 
 // Entry is one document of the index. Kind is its category, such as "topic" or "key".
-type Entry struct{ Name, Kind, Summary, Text string }
+type Entry struct {
+	Name, Kind, Summary, Text string
+	Terms                     []string // that lead to this entry, like those of terms.txt
+}
 
 // Result is what a query has found.
 type Result struct {
@@ -45,7 +48,7 @@ const resultsMin, resultsPerWord = 3, 4
 // Find returns the entries that match a query. If the query is a term of terms.txt, the entries
 // listed there come before the full-text matches. If it only contains such a term, they come after.
 func (x Index) Find(query string) Result {
-	whole, parts := leads(query)
+	whole, parts := x.leads(query)
 	found := x.rank(query)
 	r := Result{Query: query, Literal: len(whole) > 0 || slices.ContainsFunc(found, func(e Entry) bool {
 		return strings.Contains(phrase(split(e.Name+" "+e.Summary+" "+e.Text)...), phrase(split(query)...))
@@ -160,23 +163,29 @@ func (x Index) scores(sought string) []float64 {
 //go:embed terms.txt
 var terms string
 
-// leads looks up a query in terms.txt. whole has the targets of the terms that equal the query, and
-// parts those of the terms that it contains.
-func leads(query string) (whole, parts []string) {
+// leads looks up a query among the terms of the entries and of terms.txt. whole has the targets of
+// the terms that equal the query, and parts those of the terms that it contains.
+func (x Index) leads(query string) (whole, parts []string) {
 	asked := stems(query)
-	for line := range strings.Lines(terms) {
-		from, to, ok := strings.Cut(strings.TrimSpace(line), " > ")
-		if !ok {
-			continue
-		}
-		for term := range strings.SplitSeq(from, ", ") {
+	match := func(from []string, to ...string) {
+		for _, term := range from {
 			words := stems(term)
 			sameLetters := strings.Join(split(term), "") == strings.Join(split(query), "")
 			if slices.Equal(words, asked) || sameLetters {
-				whole = append(whole, strings.Split(to, ", ")...)
+				whole = append(whole, to...)
 			} else if strings.Contains(phrase(asked...), phrase(words...)) {
-				parts = append(parts, strings.Split(to, ", ")...)
+				parts = append(parts, to...)
 			}
+		}
+	}
+	for _, e := range x {
+		if e.Terms != nil {
+			match(e.Terms, e.Kind+" "+e.Name)
+		}
+	}
+	for line := range strings.Lines(terms) {
+		if from, to, ok := strings.Cut(strings.TrimSpace(line), " > "); ok {
+			match(strings.Split(from, ", "), strings.Split(to, ", ")...)
 		}
 	}
 	return whole, parts
