@@ -9,10 +9,7 @@ import (
 
 // Text is a text in each language, so that the page can switch without asking again. Until the page
 // has supplied the catalog, both are English.
-type Text struct {
-	English string `json:"en"`
-	Chinese string `json:"zh"`
-}
+type Text language.Pair
 
 // Translated returns an English text with its translation.
 func Translated(english string) Text { return Text{english, language.Chinese.Text(english)} }

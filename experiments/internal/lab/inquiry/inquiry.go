@@ -45,10 +45,10 @@ type Answer struct {
 	Gist     language.Both   `json:"gist"`
 	Facts    []language.Both `json:"facts"`
 	Tone     Tone            `json:"tone"`
-	Headline language.Both   `json:"headline"`
+	Headline language.Pair   `json:"headline"`
 	Findings []Finding       `json:"findings"`
 	Marks    []Mark          `json:"marks"`
-	Notes    []language.Both `json:"notes"`
+	Notes    []language.Pair `json:"notes"`
 	Command  string          `json:"command"` // gives these numbers, at least in the end
 	Review   *Reviewed       `json:"review"`  // nil for the other questions
 }
@@ -159,11 +159,14 @@ func (a *asking) answer(b present.Brief, tone Tone, command string, play func(pr
 		ofFile = ofFile.Without(caveat.Guessed)
 	}
 	leading, rest := b.Caveats.With(ofFile...).Ranked().Split()
-	// Each caveat begins a paragraph, because the catalog translates each one whole or not at all.
-	headline := strings.TrimSpace(strings.Join(append([]string{b.Headline}, leading.Strings()...), "\n\n"))
 	out := Answer{
-		Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(headline),
-		Notes: language.AllBoth(append(b.Notes, rest.Strings()...)), Command: command,
+		Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: paragraphs(b.Headline, leading...), Command: command,
+	}
+	for _, note := range b.Notes {
+		out.Notes = append(out.Notes, paragraphs(note))
+	}
+	for _, c := range rest {
+		out.Notes = append(out.Notes, paragraphs("", c))
 	}
 	for _, c := range leading.Only(caveat.Unreached) {
 		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(words.Quoted(c.Parts), 3)))
@@ -172,6 +175,14 @@ func (a *asking) answer(b present.Brief, tone Tone, command string, play func(pr
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
 	}
 	return out
+}
+
+// paragraphs returns a text, followed by a paragraph for each caveat.
+func paragraphs(english string, caveats ...caveat.Caveat) language.Pair {
+	in := func(l language.Language) string {
+		return strings.TrimSpace(strings.Join(append([]string{l.Text(english)}, caveat.List(caveats).EachIn(l)...), "\n\n"))
+	}
+	return language.Pair{English: in(language.English), Chinese: in(language.Chinese)}
 }
 
 func (a *asking) spof() (Answer, error) {

@@ -60,7 +60,7 @@ func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inqui
 			if a.Tone != whole.Tone || a.Gist != whole.Gist {
 				t.Errorf("the verdict changes from %s to %s", a.Gist, whole.Gist)
 			}
-		} else if a.Tone == inquiry.Good || strings.Contains(string(a.Headline), " is met") || strings.Contains(string(a.Gist), "No single point") {
+		} else if a.Tone == inquiry.Good || strings.Contains(a.Headline.English, " is met") || strings.Contains(string(a.Gist), "No single point") {
 			t.Errorf("an answer on the way reassures: %+v", a)
 		}
 	}
@@ -156,7 +156,7 @@ func TestHowManyNines(t *testing.T) {
 	}
 	alone, err := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget, Variants: 1}.Estimate(decoded(t, shared).Variants[0])
 	want := present.YearBrief(alone)
-	if leading, _ := want.Caveats.Split(); err != nil || leading.After(want.Headline) != strings.ReplaceAll(string(whole.Notes[0]), "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
+	if leading, _ := want.Caveats.Split(); err != nil || leading.After(want.Headline) != strings.ReplaceAll(whole.Notes[0].English, "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
 		t.Errorf("without answers on the way: %+v, %v", want, err)
 	}
 }
@@ -209,7 +209,7 @@ func TestHowMuchItCarries(t *testing.T) {
 		_, whole := ask(t, "most", "systems: {web: {kind: service, service: 100ms}}\nload: {users: {calls: web, "+load+"}}\n"+
 			"faults: {wear: {crash: web, mtbf: 10d, mttr: 1d}}\nmeasure: {to: 20s}")
 		most, err := strconv.ParseFloat(strings.TrimSuffix(strings.TrimPrefix(string(whole.Gist), "Up to "), "/s"), 64)
-		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(string(whole.Headline), `excludes the fault "wear"`) {
+		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(whole.Headline.English, `excludes the fault "wear"`) {
 			t.Fatalf("got %+v", whole)
 		}
 		if share := served(t, whole.Findings[0], 0, 1e6); share >= 0.99 {
@@ -228,7 +228,7 @@ systems:
   api: {kind: service, cores: 2, service: 100ms}
 load: {users: {calls: events, open: 5/s, arrivals: constant}}
 measure: {to: 20s}`)
-	if !strings.Contains(string(whole.Headline), "such as the consumers of a log") {
+	if !strings.Contains(whole.Headline.English, "such as the consumers of a log") {
 		t.Errorf("got %+v", whole)
 	}
 }
@@ -267,7 +267,7 @@ func TestAnotherArchitectureGetsNoVerdict(t *testing.T) {
 	for _, sort := range []string{"spof", "review", "most"} {
 		question := inquiry.Question{Sort: sort, Name: "design", Text: text, Variant: decoded(t, text).Variants[0].Name}
 		a, err := inquiry.Ask(question, registry, func(inquiry.Progress) {})
-		if err != nil || a.Tone != inquiry.Open || a.Gist != "Undecided" || !strings.Contains(string(a.Headline), "Redis Cluster") {
+		if err != nil || a.Tone != inquiry.Open || a.Gist != "Undecided" || !strings.Contains(a.Headline.English, "Redis Cluster") {
 			t.Errorf("%s: %+v, %v", sort, a, err)
 		}
 	}

@@ -79,7 +79,7 @@ func (a *asking) reviewed(r present.Review) Answer {
 	r.Stamp, r.Seed = present.Stamp{Format: present.Format, Tool: tool.Name, Warnings: a.file.DataWarnings}, seed
 	r.Qualify(a.file)
 	out := a.answer(present.YearBrief(r.OneYear), toneOf(r.OneYear), a.command("review", a.only()...), a.playRisk)
-	out.Headline, out.Notes = "", slices.Insert(out.Notes, 0, out.Headline) // the review's verdict is shorter
+	out.Headline, out.Notes = language.Pair{}, slices.Insert(out.Notes, 0, out.Headline) // the review's verdict is shorter
 	for _, system := range r.SinglePoints() {
 		out.Marks = append(out.Marks, Mark{system, "stops"})
 	}
