@@ -175,7 +175,7 @@ type sheet struct {
 	what  []string // measures in short, for the file's name
 	title string   // where the scenario gives none
 	lines []string // names of what is compared
-	// sentence is the title in English, where the lines are sentences. DrawNamed translates them with it.
+	// sentence is the title in English, where the lines are sentences. The description is translated whole.
 	sentence string
 
 	caption   []string        // sentences
@@ -193,12 +193,12 @@ func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenan
 	}
 	var doubts []string // an author's title may state a result
 	if p.Title != "" && len(p.caveats) > 0 {
-		doubts = append(doubts, p.caveats[0].Statement())
+		doubts = append(doubts, p.caveats[0].StatementIn(p.style.Language))
 	}
 	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 {
-		doubts = append(doubts, "The results differ from the original lesson's, so the title may not hold.")
+		doubts = append(doubts, p.style.Language.Text("The results differ from the original lesson's, so the title may not hold."))
 	}
-	origin.Caveat, title = joined(doubts, " "), cmp.Or(p.style.Language.Text(p.Title), s.title)
+	origin.Caveat, title = caveat.Paragraph(report.English{}.Text, doubts...), cmp.Or(p.style.Language.Text(p.Title), s.title)
 	origin.Subset = chart.Capital(s.facet.words)
 	return title, joined(s.caption, " "), origin
 }
@@ -213,10 +213,10 @@ func (p *picture) add(s sheet, figure plots.Figure) {
 	if named := joined(p.style.AllWords(s.lines), "; "); named != "" {
 		alt = p.say("{1}; series: {2}.", s.title, named)
 	}
-	alt = joined([]string{alt, p.style.Language.Text(joined([]string{origin.Caveat, caption}, " "))}, " ")
 	if s.sentence != "" {
-		alt = joined([]string{s.sentence + "; series: " + joined(s.lines, ", ") + ".", origin.Caveat, caption}, " ")
+		alt = p.style.Language.Text(s.sentence + "; series: " + joined(s.lines, ", ") + ".")
 	}
+	alt = caveat.Paragraph(report.English{}.Text, alt, origin.Caveat, p.style.Language.Text(caption))
 	p.drawn, p.isDrawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: alt, Figure: p.style.Apply(figure)}), true
 }
 

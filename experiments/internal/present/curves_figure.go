@@ -342,7 +342,7 @@ func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title stri
 		}
 	}
 	if len(a.RankedCaveats) > 0 {
-		first := a.RankedCaveats[0].Statement()
+		first := a.statement(s, lead.axis, a.RankedCaveats[0])
 		if leading, _ := a.RankedCaveats.Split(); statesVerdict || len(leading) > 0 {
 			f.Provenance.Caveat = a.inWords(s, lead.axis, first)
 		} else {
@@ -350,12 +350,31 @@ func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title stri
 		}
 	}
 	if others := a.RankedCaveats.Only(caveat.UnobservedLoss); others != nil {
-		caption = words.Once(caption, others[0].Statement())
+		caption = words.Once(caption, a.statement(s, lead.axis, others[0]))
 	}
 	if sources := references(points); sources != "" {
 		caption = append(caption, "The reference is "+sources+".")
 	}
-	f.Caption = a.inWords(s, lead.axis, strings.Join(strings.Fields(strings.Join(append(caption, f.Caption), " ")), " "))
+	say := func(text string) string {
+		text = a.inWords(s, lead.axis, strings.Join(strings.Fields(text), " "))
+		if s.Language == language.Chinese { // the caveats are Chinese already, so the caption cannot be translated whole
+			text = s.Language.Text(s.Sentence(text))
+		}
+		return text
+	}
+	f.Caption = caveat.Paragraph(say, append(caption, f.Caption)...)
+}
+
+// statement returns a caveat in the language of a figure. inWords finds the names of lines only in English,
+// so for Chinese they are replaced beforehand.
+func (a *curvesArtist) statement(s *chart.Style, axis CurveAxis, c caveat.Caveat) string {
+	if s.Language == language.Chinese {
+		c.Where = slices.Clone(c.Where)
+		for i, name := range c.Where {
+			c.Where[i] = strings.ReplaceAll(a.inWords(s, axis, caveat.QuoteConfiguration(name)), `"`, "")
+		}
+	}
+	return c.StatementIn(s.Language)
 }
 
 // countOf counts the configurations that have some property.

@@ -76,6 +76,8 @@ func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap
 		f.Cells = append(f.Cells, cell)
 	}
 	f.Title, f.Caption = cmp.Or(a.asked.Title, f.Title), strings.Join(caption, " ")
-	f.Provenance.Caveat = a.inWords(s, x, withFirstCaveat("", a.RankedCaveats))
+	if len(a.RankedCaveats) > 0 {
+		f.Provenance.Caveat = a.inWords(s, x, a.statement(s, x, a.RankedCaveats[0]))
+	}
 	return f
 }

@@ -79,7 +79,7 @@ func read(name, text string) (all []entry, err error) {
 
 // catalog holds the translations into one language.
 type catalog struct {
-	exact    map[phrase]string     // the entries without placeholders
+	exact    map[phrase]string     // the entries that are not patterns
 	patterns map[string][]*pattern // by section; in the order in which they are tried
 }
 
@@ -107,4 +107,10 @@ func newCatalog(entries []entry) *catalog {
 func (c *catalog) translate(english string) (string, bool) {
 	s := search{catalog: c, known: make(map[phrase]string)}
 	return s.sentences(singleSpaced(english))
+}
+
+// part translates a fragment with one section.
+func (c *catalog) part(section, english string) (string, bool) {
+	s := search{catalog: c, known: make(map[phrase]string)}
+	return s.phrase(phrase{section, singleSpaced(english)})
 }

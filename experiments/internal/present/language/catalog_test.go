@@ -7,14 +7,19 @@ import (
 	"testing"
 )
 
-// An English text has one translation, each place can be filled, and each section is reached.
-// braces returns the quotations and places of a text, sorted.
-func braces(text string) []string {
+// braces returns the quotations and places of a text, sorted. Of a caveat's, it omits the sections of
+// values, and the words that agree with a number, for which Chinese has one form.
+func braces(section, text string) []string {
 	all := slices.Concat(numberedPlaceholder.FindAllString(text, -1), placeholder.FindAllString(text, -1))
+	if section == caveats {
+		all = caveatPlaceholder.FindAllString(caveatPlaceholder.ReplaceAllString(text, "{$1}"), -1)
+		all = slices.DeleteFunc(all, func(place string) bool { return strings.Contains(place, "|") })
+	}
 	slices.Sort(all)
 	return slices.Compact(all)
 }
 
+// An English text has one translation, each place can be filled, and each section is reached.
 func TestCatalog(t *testing.T) {
 	all, err := readFolder(files, "zh")
 	if err != nil {
@@ -22,14 +27,14 @@ func TestCatalog(t *testing.T) {
 	}
 	seen, sections, reached := map[phrase]string{}, map[string]bool{}, map[string]bool{wholeTexts: true}
 	narrow := regexp.MustCompile(`\p{Han}[,;:?!]|\p{Han}\.$`)
-	for _, section := range strings.Fields("sort request hop what end box arrow quantity format alias brief check") { // pages ask for them by Part and Format
+	for _, section := range strings.Fields("sort request hop what end box arrow quantity format alias brief check caveat") { // pages ask for them by Part and Format
 		reached[section] = true
 	}
 	for _, e := range all {
 		if other, ok := seen[e.phrase]; ok && other != e.translation {
 			t.Errorf("%s: %q is both %q and %q", e.file, e.english, other, e.translation)
 		}
-		if !slices.Equal(braces(e.english), braces(e.translation)) {
+		if !slices.Equal(braces(e.section, e.english), braces(e.section, e.translation)) {
 			t.Errorf("%s: want a translation with the braces of %q", e.file, e.english)
 		}
 		if narrow.MatchString(e.translation) {
@@ -44,7 +49,13 @@ func TestCatalog(t *testing.T) {
 	}
 	for _, e := range all {
 		places := newPattern(e).placeholders
-		if len(places) != len(placeholder.FindAllString(e.translation, -1)) {
+		if e.section == caveats {
+			for _, found := range caveatPlaceholder.FindAllStringSubmatch(e.translation, -1) {
+				if section := found[2]; section != "" {
+					places = append(places, "{"+section+"}")
+				}
+			}
+		} else if len(places) != len(placeholder.FindAllString(e.translation, -1)) {
 			t.Errorf("%s: %q has a place twice", e.file, e.english)
 		}
 		for _, place := range places {

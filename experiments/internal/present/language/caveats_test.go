@@ -1,6 +1,7 @@
 package language_test
 
 import (
+	"encoding/json"
 	"slices"
 	"testing"
 
@@ -42,6 +43,17 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.FiguresNotComputed:   {"fidelity: stripes"},
 }
 
+// otherValues has the further values that need a translation.
+var otherValues = caveat.List{
+	caveat.About(caveat.Unstruck, "wear", " with small", "Check that each fault has a target when it is due."),
+	caveat.About(caveat.UnknownInRuns, "lost(db)", "2", `5 runs with variant "small"`),
+	caveat.About(caveat.CanCollapse, "db", "without any fault"),
+	caveat.About(caveat.CanCollapse, "web", `during "machines: web"`),
+	caveat.About(caveat.WriteOutage, "users", " with async"),
+	caveat.About(caveat.UnclearLossCause, "cut", "db", "RPO"),
+	caveat.About(caveat.NoEstimate, "loss-rate(fs)", "It rests on too few of the sampled histories.", ""),
+}
+
 var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation, caveat.NoEstimate, caveat.MeasuresNotComputed}
 
 func TestCaveatsAreTranslated(t *testing.T) {
@@ -49,7 +61,8 @@ func TestCaveatsAreTranslated(t *testing.T) {
 	several.Where = []string{"small", "large"}
 	all := caveat.List{several, caveat.New(caveat.Difference, []string{"orders", "users"}, "PostgreSQL",
 		"A restarted server first replays its WAL. In the model that takes no time, so add it to the fault's duration.")}
-	for _, who := range []string{"The design", "The configuration with the highest estimate"} {
+	all = append(all, otherValues...)
+	for _, who := range []string{"The design", "The configuration with the highest estimate", `System "db"`, `One of the systems "a", "b"`} {
 		all = append(all, caveat.New(caveat.DataLoss, nil, who, "about 0.00058 [2.3e-6, 3.0]"))
 	}
 	for _, code := range caveat.Codes() {
@@ -69,9 +82,48 @@ func TestCaveatsAreTranslated(t *testing.T) {
 			all = append(all, caveat.About(caveat.OtherArchitecture, "db", "mode", a.Title))
 		}
 	}
-	for _, sentence := range append(all.Sentences(), several.Statement()) {
-		if _, whole := language.Chinese.Lookup(sentence); !whole {
-			t.Errorf("no translation: %s", sentence)
+	all.In(strict{zh, t})
+}
+
+// strict fails a test if a caveat falls back on finished English that has no translation either.
+type strict struct {
+	language.Language
+	t *testing.T
+}
+
+func (l strict) Text(english string) string {
+	text, whole := l.Lookup(english)
+	if !whole {
+		l.t.Errorf("zh/caveats.txt lacks the template of this sentence, or one of its values:\n%s", english)
+	}
+	return text
+}
+
+// bracketing is the language of another program, which has only Text.
+type bracketing struct{}
+
+func (bracketing) Text(english string) string { return "<" + english + ">" }
+
+func TestCaveatsAreFilledAfterTranslation(t *testing.T) {
+	scoped := caveat.New(caveat.Bypassed, []string{"db", "缓存", "a, b and {1}"})
+	scoped.Where = []string{"three at 30 days", "b", "c", "d"}
+	var reworded caveat.Caveat
+	if err := json.Unmarshal([]byte(`{"code": "unreached-in-variant", "parts": ["db"], "text": "Reworded."}`), &reworded); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		caveat.Caveat
+		lang caveat.Language
+		want string
+	}{
+		{scoped, zh, "对于 three（30 days）、b、c 及另外 1 个：没有任何负载到达 db、“缓存” 和 a, b and {1}。"},
+		{scoped, language.English, scoped.String()},
+		{scoped, bracketing{}, `<For "three" at 30 days, "b", "c" and 1 more:> <No workload reaches "db", "缓存" and "a, b and {1}".>`},
+		{reworded, zh, "Reworded."},
+		{caveat.About(caveat.Difference, "db", "X", "Unknown words."), zh, `"db" differs from real X. Unknown words.`},
+	} {
+		if got := (caveat.List{c.Caveat}).In(c.lang); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}
 }

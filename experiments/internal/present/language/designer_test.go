@@ -252,12 +252,12 @@ func TestLimitIsTranslated(t *testing.T) {
 	demandChinese(t, answered(t, "most", smallDesign))
 }
 
-// differences returns the sentence of each difference of a kind or a product that a run can meet.
-func differences() (all []string) {
+// differences returns each difference of a kind or a product that a run can meet.
+func differences() (all caveat.List) {
 	add := func(known []experiments.Difference) {
 		for _, d := range known {
 			if d.When != "" {
-				all = append(all, caveat.About(caveat.Difference, "db", d.Product, squeezed(d.Text)).String())
+				all = append(all, caveat.About(caveat.Difference, "db", d.Product, squeezed(d.Text)))
 			}
 		}
 	}
@@ -270,7 +270,11 @@ func differences() (all []string) {
 	return all
 }
 
-func TestDifferencesAreTranslated(t *testing.T) { demandChinese(t, differences()) }
+func TestDifferencesAreTranslated(t *testing.T) {
+	if differences().In(strict{zh, t}) == "" {
+		t.Error("there are no differences")
+	}
+}
 
 // imported returns what is said of the traces of the shop, and of a file that has none.
 func imported(t *testing.T) []string {
@@ -289,6 +293,9 @@ func imported(t *testing.T) []string {
 func TestImportIsTranslated(t *testing.T) { demandChinese(t, imported(t)) }
 
 // designed returns all texts of the designer that these tests know.
-func designed(t *testing.T) []string {
-	return slices.Concat(sketched(t), acted(t), quickAnswers(t), differences(), imported(t), searched(t), asked(t))
+func designed(t *testing.T) (all []string) {
+	for _, c := range differences() {
+		all = append(all, "[difference]"+c.Values[1])
+	}
+	return slices.Concat(all, sketched(t), acted(t), quickAnswers(t), imported(t), searched(t), asked(t))
 }

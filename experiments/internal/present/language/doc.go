@@ -11,8 +11,30 @@
 //	< Calls that failed
 //	> 失败的调用
 //
-// In a conclusion, {1}, {2} and so on stand for the measures that it quotes. Other braces
-// make an entry a pattern. A digit distinguishes two placeholders of one type, as in {name2}.
+// A line such as [format] begins a section. The same English may have another translation in each.
+//
+// # Templates
+//
+// A sentence with values is translated first, and filled afterwards. [Language.Format] uses the section
+// [format], in which {1}, {2} and so on stand for its values. In an author's conclusion they stand for the
+// measures that it quotes.
+//
+// The section [caveat] has the templates of package caveat, letter for letter. Some values of a caveat
+// are English, because its JSON has them so. The translation then names the section that translates the
+// value, or "name" for a name that the English quotes. It may omit a placeholder such as {is|are}.
+//
+//	< No {1} reaches {names}.
+//	> 没有任何{1:reaching}到达 {names}。
+//
+// # Patterns
+//
+// A pattern parses English that is already filled. Patterns remain for the texts that exist only so:
+// those that pass through the public report.Language, errors and warnings, and what results folders
+// store. Add none. testdata/patterns.txt has their number for each file, which may only fall, and a test in
+// testsupport/promises refuses code that passes a composed text to Text, Lookup, Part or Both.
+//
+// Outside [caveat], a word in braces makes an entry a pattern. A digit distinguishes two placeholders of
+// one type, as in {name2}.
 //
 //	{number}   a number, with its unit if it has one: 12, 99.9%, 1.5 ms
 //	{name}     a word that stays as it is, quoted or not: "left", store.A1, db.replicas=3
@@ -21,13 +43,14 @@
 //	{any}      anything, such as a value from a file; it stays as it is
 //	{text}     a part that has a translation of its own
 //
-// A line such as [when] begins a section. Its entries translate only the text that matches the
-// placeholder {when} of a pattern. So a short word is never mistaken for a name, or for a text
-// of the user's. Part looks in one section directly. Format uses the section [format], in which
-// {1}, {2} and so on stand for its values.
+// Any other word names a section, whose entries translate only the text that matches this placeholder.
+// So a short word is never mistaken for a name, or for a text of the user's. Part looks in one section
+// directly.
 //
 // A pattern must match a whole sentence, and the one with the most literal text is tried
 // first. If none matches, the sentence stays English.
+//
+// # Browsers
 //
 // A program for a browser (GOOS=js) lacks the catalog, so that a reader of English does not download it.
 // Its texts stay English until it passes the text of [Source] to Supply.

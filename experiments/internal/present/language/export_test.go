@@ -34,9 +34,8 @@ func Without(i int) func(english string) string {
 		c = newCatalog(slices.Delete(entries(), i, i+1))
 	}
 	return func(english string) string {
-		if section, part, ok := strings.Cut(english, "]"); ok && c.patterns[strings.TrimPrefix(section, "[")] != nil {
-			s := search{catalog: c, known: make(map[phrase]string)}
-			said, _ := s.phrase(phrase{section[1:], part})
+		if section, part, ok := strings.Cut(english, "]"); ok && strings.HasPrefix(section, "[") {
+			said, _ := c.part(section[1:], part)
 			return said
 		}
 		if text, ok := c.translate(english); ok {

@@ -21,7 +21,7 @@ var placeholder = regexp.MustCompile(`\{[a-z]+\d?\}`)
 // parses the whole catalog before it can show anything.
 func newPattern(e entry) pattern {
 	p, rest := pattern{entry: e, literalBytes: len(e.english)}, e.english
-	for strings.Contains(rest, "{") {
+	for e.section != caveats && strings.Contains(rest, "{") {
 		at := placeholder.FindStringIndex(rest)
 		if at == nil {
 			break
@@ -59,8 +59,7 @@ var verbatimTypes = map[string]*regexp.Regexp{
 // listPart finds what differs between an English and a Chinese list of names.
 var listPart = regexp.MustCompile(quoted + `|, | and `)
 
-// chineseListPart translates a match of listPart. A name in Latin letters stands out in a Chinese
-// sentence without quotation marks, so only a Chinese name keeps them.
+// chineseListPart translates a match of listPart.
 func chineseListPart(part string) string {
 	switch part {
 	case ", ":
@@ -68,7 +67,12 @@ func chineseListPart(part string) string {
 	case " and ":
 		return " 和 "
 	}
-	name := strings.Trim(part, `"`)
+	return chineseName(strings.Trim(part, `"`))
+}
+
+// chineseName sets off a name. One in Latin letters stands out in a Chinese sentence without quotation
+// marks, so only a Chinese name gets them.
+func chineseName(name string) string {
 	if strings.ContainsFunc(name, isWide) {
 		return "“" + name + "”"
 	}

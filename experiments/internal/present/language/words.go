@@ -29,8 +29,7 @@ func (l Language) Part(section, english string) string {
 	if l != Chinese {
 		return english
 	}
-	s := search{catalog: chinese(), known: make(map[phrase]string)}
-	said, _ := s.phrase(phrase{section, singleSpaced(english)})
+	said, _ := chinese().part(section, english)
 	return cmp.Or(said, english)
 }
 

@@ -52,7 +52,26 @@ var mayReadSentences = map[string]string{
 // misses a phrase that is in a variable.
 func TestNoCodeReadsSentences(t *testing.T) {
 	tier.Middle(t)
-	tree, fset, used := os.DirFS("../../../.."), token.NewFileSet(), make(map[string]bool)
+	used := make(map[string]bool)
+	eachSourceFile(t, func(name string, fset *token.FileSet, file *ast.File) {
+		folder := path.Dir(name) + "/"
+		for _, at := range sentenceReads(file) {
+			used[name], used[folder] = true, true
+			if mayReadSentences[name]+mayReadSentences[folder] == "" {
+				t.Errorf("%v: this depends on the wording of a message: pass a value instead", fset.Position(at))
+			}
+		}
+	})
+	for name := range mayReadSentences {
+		if !used[name] {
+			t.Errorf("%s needs no exemption any more", name)
+		}
+	}
+}
+
+// eachSourceFile visits the Go files of the project, except tests and their data.
+func eachSourceFile(t *testing.T, visit func(name string, fset *token.FileSet, file *ast.File)) {
+	tree, fset := os.DirFS("../../../.."), token.NewFileSet()
 	err := fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -70,22 +89,11 @@ func TestNoCodeReadsSentences(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		folder := path.Dir(name) + "/"
-		for _, at := range sentenceReads(file) {
-			used[name], used[folder] = true, true
-			if mayReadSentences[name]+mayReadSentences[folder] == "" {
-				t.Errorf("%v: this depends on the wording of a message: pass a value instead", fset.Position(at))
-			}
-		}
+		visit(name, fset, file)
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
-	}
-	for name := range mayReadSentences {
-		if !used[name] {
-			t.Errorf("%s needs no exemption any more", name)
-		}
 	}
 }
 

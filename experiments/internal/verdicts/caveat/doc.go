@@ -7,6 +7,11 @@
 //	decode, run, year, find, spof ──▶ List.Ranked ──▶ Split ─┬─▶ the first paragraph: at most two
 //	                                                         └─▶ below the table: the rest
 //
-// Sentences are made last, from the catalog, and no code reads them. To add a caveat, give it a
-// code, a row in the catalog, and a translation in present/language/zh.
+// Sentences are made last, from the catalog's templates. A language of nines translates the template
+// and then fills it, through its [Grammar]. Another program's report.Language gets the finished English.
+// So does every language for a warning, which File.Warnings holds as text, and for a sentence that a
+// results folder has stored in other words than today's.
+//
+// To add a caveat, give it a code, a row in the catalog, and an entry in present/language/zh/caveats.txt.
+// Its values should be names and numbers, because a value that is English needs a translation of its own.
 package caveat

@@ -1,7 +1,6 @@
 package caveat
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,9 +18,7 @@ const (
 	manyNames = 12
 )
 
-var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
-
-// fill replaces the placeholders of a template:
+// fill translates a template, and replaces its placeholders:
 //
 //	{parts}      a, b and c; for key paths and measures
 //	{names}      "a", "b" and "c"; for names that the user chose
@@ -30,36 +27,53 @@ var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
 //	{rules}      the parts with semicolons, because an expectation may contain commas
 //	{is|are}     the form that agrees with the number of parts
 //	{1}          the first value
-func (c Caveat) fill(template string) string {
-	return placeholder.ReplaceAllStringFunc(template, func(braced string) string {
-		name := braced[1 : len(braced)-1]
+func (c Caveat) fill(g Grammar, template string) (text string, whole bool) {
+	return g.Fill(template, func(name string) string {
 		if one, several, agrees := strings.Cut(name, "|"); agrees {
 			return words.Agree(len(c.Parts), one, several)
 		}
 		switch n, _ := strconv.Atoi(name); {
 		case name == "parts":
-			return longList(c.Parts)
+			return list(g, c.Parts, manyNames)
 		case name == "names":
-			return longList(words.Quoted(c.Parts))
+			return list(g, g.Quoted(c.Parts), manyNames)
 		case name == "few-names":
-			return words.Some(words.Quoted(c.Parts), fewNames)
+			return g.Some(g.Quoted(c.Parts), fewNames)
 		case name == "few":
-			return words.Some(c.Parts, fewNames)
+			return g.Some(c.Parts, fewNames)
 		case name == "rules":
 			return strings.Join(c.Parts, "; ")
 		case n >= 1 && n <= len(c.Values):
 			return c.Values[n-1]
 		}
-		return braced // a stored caveat may lack a value
+		return "{" + name + "}" // a stored caveat may lack a value
 	})
 }
 
-// longList joins up to manyNames names, and counts the rest.
-func longList(names []string) string {
-	if len(names) > manyNames {
-		return words.Some(names, manyNames)
+// inEnglish fills a template as it is.
+func (c Caveat) inEnglish(template string) string {
+	text, _ := c.fill(english{}, template)
+	return text
+}
+
+// say returns a sentence of the caveat's wording in a language. It translates the template and then fills
+// it, if the language can. Otherwise, and if the sentence is one that a folder has stored in other words,
+// the language gets the finished English.
+func (c Caveat) say(lang Language, template, sentence string) string {
+	if g := grammarOf(lang); g != nil && sentence == c.inEnglish(template) {
+		if text, whole := c.fill(g, template); whole {
+			return text
+		}
 	}
-	return words.List(names, "and")
+	return lang.Text(sentence)
+}
+
+// list joins up to most names, and counts the rest.
+func list(g Grammar, names []string, most int) string {
+	if len(names) > most {
+		return g.Some(names, most)
+	}
+	return g.List(names)
 }
 
 // wording returns the stored sentences if there are any, and otherwise fills in the catalog's templates.
@@ -68,46 +82,64 @@ func (c Caveat) wording() wording {
 		return c.stored
 	}
 	e := c.Code.entry()
-	text := c.fill(e.text)
+	text := c.inEnglish(e.text)
 	if e.warning != "" {
-		if text = "Warning: " + c.fill(e.warning); !strings.HasSuffix(text, "?") && !strings.HasSuffix(text, ".") {
+		if text = "Warning: " + c.inEnglish(e.warning); !strings.HasSuffix(text, "?") && !strings.HasSuffix(text, ".") {
 			text += "."
 		}
 	}
-	return wording{text, c.fill(e.remedy)}
+	return wording{text, c.inEnglish(e.remedy)}
 }
 
 // Statement returns the text without the remedy, preceded by the variants concerned unless all are.
-func (c Caveat) Statement() string { return strings.Join(c.statement(), " ") }
+func (c Caveat) Statement() string { return c.StatementIn(english{}) }
+
+// StatementIn is Statement in a language.
+func (c Caveat) StatementIn(lang Language) string {
+	return Paragraph(english{}.Text, c.statement(lang)...)
+}
 
 // statement returns the pieces of Statement, which are translated separately.
-func (c Caveat) statement() []string {
-	if c.Where == nil {
-		return []string{c.wording().Text}
+func (c Caveat) statement(lang Language) []string {
+	text := c.say(lang, c.Code.entry().text, c.wording().Text)
+	switch g := grammarOf(lang); {
+	case c.Where == nil:
+		return []string{text}
+	case g != nil:
+		return []string{scope(g, c.Where, fewNames), text}
 	}
-	return []string{Scope(c.Where, fewNames), c.wording().Text}
+	return []string{lang.Text(Scope(c.Where, fewNames)), text}
 }
 
 // Scope introduces a sentence that applies only to some variants or configurations: `For "a" and "b":`.
 // It lists up to most of them, and counts the rest.
-func Scope(names []string, most int) string {
+func Scope(names []string, most int) string { return scope(english{}, names, most) }
+
+func scope(g Grammar, names []string, most int) string {
 	quoted := make([]string, len(names))
 	for i, name := range names {
-		quoted[i] = QuoteConfiguration(name)
+		quoted[i] = quoteConfiguration(g, name)
 	}
-	if len(quoted) > most {
-		return "For " + words.Some(quoted, most) + ":"
-	}
-	return "For " + words.List(quoted, "and") + ":"
+	return format(g, "For {1}:", list(g, quoted, most))
 }
 
 // QuoteConfiguration quotes the name of a variant or configuration. The axis value in the names that
 // sweep --year stores stays outside the quotes: `"three" at 30 days`.
-func QuoteConfiguration(name string) string {
-	if configuration, value, ok := strings.Cut(name, " at "); ok {
-		return strconv.Quote(configuration) + " at " + value
+func QuoteConfiguration(name string) string { return quoteConfiguration(english{}, name) }
+
+func quoteConfiguration(g Grammar, name string) string {
+	configuration, value, hasValue := strings.Cut(name, " at ")
+	quoted := g.Quoted([]string{configuration})[0]
+	if hasValue {
+		return format(g, "{1} at {2}", quoted, value)
 	}
-	return strconv.Quote(name)
+	return quoted
+}
+
+// format fills a template that every Grammar has.
+func format(g Grammar, template string, values ...string) string {
+	text, _ := Caveat{Values: values}.fill(g, template)
+	return text
 }
 
 // String returns the statement and the remedy.
@@ -121,29 +153,23 @@ func (l List) Strings() (texts []string) {
 	return texts
 }
 
-// Sentences returns the pieces of a paragraph, to be translated one by one. A remedy that several
-// caveats share follows the last of them.
-func (l List) Sentences() (sentences []string) {
+// Sentences returns the pieces of a paragraph. A remedy that several caveats share follows the last of them.
+func (l List) Sentences() []string { return l.sentences(english{}) }
+
+func (l List) sentences(lang Language) (sentences []string) {
 	for i, c := range l {
-		sentences = append(sentences, c.statement()...)
+		sentences = append(sentences, c.statement(lang)...)
 		remedy := c.wording().Remedy
 		if remedy != "" && !slices.ContainsFunc(l[i+1:], func(later Caveat) bool { return later.wording().Remedy == remedy }) {
-			sentences = append(sentences, remedy)
+			sentences = append(sentences, c.say(lang, c.Code.entry().remedy, remedy))
 		}
 	}
 	return sentences
 }
 
-// Language is a language of nines, or the report.Language of another program.
-type Language interface {
-	Text(english string) string
-}
-
 // In returns the caveats as a translated paragraph. Each sentence is translated separately, so a missing
 // translation affects only that sentence.
-func (l List) In(lang Language) string {
-	return Paragraph(lang.Text, l.Sentences()...)
-}
+func (l List) In(lang Language) string { return Paragraph(english{}.Text, l.sentences(lang)...) }
 
 // EachIn is Strings in another language.
 func (l List) EachIn(lang Language) (texts []string) {
@@ -174,7 +200,7 @@ func (l List) After(answer string) string {
 func (l List) Warnings() (messages []string) {
 	for _, c := range l {
 		if template := c.Code.entry().warning; template != "" {
-			messages = append(messages, c.fill(template))
+			messages = append(messages, c.inEnglish(template))
 		}
 	}
 	return messages
