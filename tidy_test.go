@@ -71,18 +71,18 @@ var exceptions = []layers.Exception{
 // usesOnly holds some packages to less than their layer allows. So the model, the decoder and the judge
 // know no kind, fault or measure by name, and faults and measures know no kind.
 var usesOnly = map[string]string{
-	"experiments":                  "document param stats internal/verdicts/caveat internal/scenarios/circles internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/traits internal/scenarios/trigger",
-	"faults":                       "experiments param internal/scenarios/traits",
+	"experiments":                  "document param stats internal/verdicts/caveat internal/scenarios/circles internal/scenarios/faultkind internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/traits internal/scenarios/trigger",
+	"faults":                       "experiments param internal/scenarios/faultkind internal/scenarios/traits",
 	"measures":                     "experiments internal/vocabulary/contract internal/vocabulary/fates",
 	"internal/vocabulary/contract": "experiments internal/verdicts/caveat internal/scenarios/traits internal/scenarios/trigger",
 	"internal/vocabulary/fates":    "experiments internal/vocabulary/contract internal/scenarios/traits",
 	"internal/judge":               "experiments stats internal/vocabulary/contract internal/vocabulary/fates internal/verdicts/caveat internal/scenarios/traits internal/scenarios/trigger",
-	"decode": `experiments document param formula policies internal/course internal/vocabulary/contract internal/vocabulary/fates internal/vocabulary/product
+	"decode": `experiments document param formula policies internal/course internal/vocabulary/contract internal/vocabulary/fates internal/vocabulary/kinds internal/vocabulary/product
 		internal/verdicts/caveat internal/verdicts/computed
 		internal/scenarios/activity internal/scenarios/axes internal/scenarios/curve internal/scenarios/mistake internal/scenarios/schedule internal/scenarios/traits`,
 	"systems/...": `experiments param stats systems/... faults measures policies internal/vocabulary/contract internal/vocabulary/fates
 		internal/verdicts/caveat internal/verdicts/computed
-		internal/scenarios/circles internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/schedule internal/scenarios/traits internal/scenarios/trigger`,
+		internal/scenarios/circles internal/scenarios/faultkind internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/schedule internal/scenarios/traits internal/scenarios/trigger`,
 }
 
 // mayImport says what the non-test code of a package may import besides the

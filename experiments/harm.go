@@ -1,6 +1,7 @@
 package experiments
 
 import (
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/sim/dist"
@@ -17,6 +18,9 @@ type FaultKind struct {
 	New func() param.Grouped
 
 	Labels FaultLabels
+	// Traits tell the analyses and the traces what a built-in fault does. Their fields may change in
+	// any release. A program leaves them zero, or copies them whole from a fault that its own resembles.
+	Traits faultkind.Traits
 
 	// What it is aimed at: machines, unless Groups or Path is set. Those that are a
 	// Breaks can be aimed at components of systems, too.

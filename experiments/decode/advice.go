@@ -89,7 +89,7 @@ func (a *adviser) ask(where string, options param.Grouped) {
 // containerCrashedBy returns a container that a crash names, or "". Its author probably means the process,
 // but the crash hits the host.
 func containerCrashedBy(s *experiments.Scenario, f *experiments.Fault) string {
-	if f.Kind.Name != "crash" {
+	if !f.Kind.Traits.IsPlainCrash() {
 		return ""
 	}
 	return firstContainer(s, f.Target.Groups)

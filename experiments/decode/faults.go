@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -15,14 +16,14 @@ import (
 // faults reads the faults and their schedules.
 func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 	expected := 0.0
-	var kinds []string
+	var names []string
 	for _, kind := range d.registry.Faults {
-		kinds = words.Once(kinds, kind.Name)
+		names = words.Once(names, kind.Name)
 	}
 	for _, entry := range d.Named(n) {
 		f := d.Map(entry.Value)
-		name, target := f.Choose(d.possible(kinds, entry.Value)...)
-		kind := d.registry.Fault(name)
+		name, target := f.Choose(d.possible(names, entry.Value)...)
+		kind := kinds.Fault(d.registry, name)
 		if kind == nil {
 			for _, p := range new(experiments.Schedule).Keys() {
 				f.Get(p.Name)

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -9,9 +10,10 @@ import (
 // componentFault is the failure of what systems consist of.
 func componentFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
-		Name: "fail", New: func() param.Grouped { return new(failure) },
+		Name: faultkind.Fail, New: func() param.Grouped { return new(failure) },
 		Target:  "a selector of components, such as disk, array.disk3, random(1, disk), array.disk1+array.disk2 or each(disk)",
 		Labels:  experiments.FaultLabels{Occurrence: "outage", Target: "failed disks", Failure: true},
+		Traits:  faultkind.Traits{Disk: faultkind.DiskFailed, Story: faultkind.Befalls("a failure takes out")},
 		Example: "{fail: random(1, disk), at: 10s, for: 30s}",
 		Doc: "A component of a system, such as a disk of an array, fails. It is out of service until it is repaired or replaced, " +
 			"or until the fault ends. To give every disk its own time to failure, use the target `each(disk)` and the key " +

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/disk"
@@ -13,24 +14,39 @@ import (
 // systems consist of: a table of what package disk can do to one. Machines
 // without a disk are spared.
 func diskFaults() []*experiments.FaultKind {
+	inUse := faultkind.Detail{Param: "after", Format: "once %s are in use", Implied: "0B"}
+	written := faultkind.Detail{Param: "after", Format: "once %s have been written", Implied: "0B"}
+	ofWrites := faultkind.Detail{Param: "share", Format: "%s of all writes", IsShare: true}
 	kinds := []*experiments.FaultKind{
 		damages("rot", "Silent data corruption (bit rot). One bit flips in each of several sectors that are in use, and the disk reports no error.",
+			faultkind.Traits{Disk: faultkind.DiskCorrupted, Story: faultkind.Befalls("stored bits flip on")},
 			func(sectors int64) disk.Fault { return disk.Rot{Sectors: sectors} }),
 		damages("latent-error", "Some sectors in use cannot be read until they are overwritten.",
+			faultkind.Traits{Disk: faultkind.DiskCorrupted, Story: faultkind.Befalls("sectors become unreadable on")},
 			func(sectors int64) disk.Fault { return disk.Latent{Sectors: sectors} }),
-		ails("slow-disk", "Every access to the disk takes longer.", func(a *ailment) disk.Condition { return disk.Slow{Factor: a.factor} }, "factor"),
-		ails("stuck-disk", "The disk does not respond until the fault ends.", func(*ailment) disk.Condition { return disk.Stuck{} }),
+		ails("slow-disk", "Every access to the disk takes longer.",
+			faultkind.Traits{Story: faultkind.Befalls("disk access is slow on", faultkind.Detail{Param: "factor", Format: "%s times the latency"})},
+			func(a *ailment) disk.Condition { return disk.Slow{Factor: a.factor} }, "factor"),
+		ails("stuck-disk", "The disk does not respond until the fault ends.",
+			faultkind.Traits{Story: faultkind.Befalls("disk access hangs on")},
+			func(*ailment) disk.Condition { return disk.Stuck{} }),
 		ails("dead-disk", "Every access to the disk ends with an error. When the fault ends, the data is still there. A process that stopped because of the errors starts again.",
+			faultkind.Traits{Disk: faultkind.DiskDead, Story: faultkind.Befalls("disk access fails on")},
 			func(*ailment) disk.Condition { return disk.Dead{} }),
 		ails("full-disk", "The disk is full. Writes that need new space fail. Existing data can be overwritten.",
+			faultkind.Traits{Disk: faultkind.DiskFull, Story: faultkind.Befalls("disk space runs out on", inUse)},
 			func(a *ailment) disk.Condition { return disk.Full{Bytes: a.after} }, "after"),
 		ails("worn-disk", "Writes fail because the disk is worn out. A disk wears out after a certain number of bytes has been written to it. Reads still work.",
+			faultkind.Traits{Disk: faultkind.DiskWorn, Story: faultkind.Befalls("wear makes disk writes fail on", written)},
 			func(a *ailment) disk.Condition { return disk.Wear{Bytes: a.after} }, "after"),
 		ails("lying-sync", "The disk acknowledges a sync (fsync) without making the data durable. A crash then loses data that the system believed was safe.",
+			faultkind.Traits{Disk: faultkind.DiskCorrupted, Story: faultkind.Befalls("fsync succeeds without persisting data on")},
 			func(*ailment) disk.Condition { return disk.LyingSync{} }),
 		ails("lost-writes", "The disk acknowledges some writes without storing them.",
+			faultkind.Traits{Disk: faultkind.DiskCorrupted, Story: faultkind.Befalls("some disk writes are lost on", ofWrites)},
 			func(a *ailment) disk.Condition { return disk.LostWrites{Probability: a.share} }, "share"),
 		ails("misdirected-writes", "Some writes go to the wrong place and overwrite other data.",
+			faultkind.Traits{Disk: faultkind.DiskCorrupted, Story: faultkind.Befalls("some disk writes go to the wrong place on", ofWrites)},
 			func(a *ailment) disk.Condition { return disk.MisdirectedWrites{Probability: a.share} }, "share"),
 	}
 	for _, kind := range kinds {
@@ -46,9 +62,9 @@ type damage struct {
 	fault   func(sectors int64) disk.Fault
 }
 
-func damages(name, doc string, fault func(sectors int64) disk.Fault) *experiments.FaultKind {
+func damages(name, doc string, traits faultkind.Traits, fault func(sectors int64) disk.Fault) *experiments.FaultKind {
 	return &experiments.FaultKind{
-		Name: name, Doc: doc, Instant: true, New: func() param.Grouped { return &damage{fault: fault} },
+		Name: name, Doc: doc, Traits: traits, Instant: true, New: func() param.Grouped { return &damage{fault: fault} },
 		Labels:  experiments.FaultLabels{Occurrence: "sector error", Target: "damaged disks"},
 		Example: "{" + name + ": random(1, store), sectors: 3, at: 10s}",
 	}
@@ -89,9 +105,9 @@ type ailment struct {
 	after         int64 // bytes
 }
 
-func ails(name, doc string, condition func(*ailment) disk.Condition, params ...string) *experiments.FaultKind {
+func ails(name, doc string, traits faultkind.Traits, condition func(*ailment) disk.Condition, params ...string) *experiments.FaultKind {
 	return &experiments.FaultKind{
-		Name: name, Doc: doc, New: func() param.Grouped { return &ailment{name: name, condition: condition, params: params} },
+		Name: name, Doc: doc, Traits: traits, New: func() param.Grouped { return &ailment{name: name, condition: condition, params: params} },
 		Labels:  experiments.FaultLabels{Occurrence: "disk fault", Target: "faulty disks", Failure: name == "dead-disk"},
 		Example: "{" + name + ": random(1, store), at: 10s, for: 5s}",
 	}

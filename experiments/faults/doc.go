@@ -11,6 +11,9 @@
 // overlap, experiments.Machine adds them up. A program appends faults of its own
 // to the Registry in the same way.
 //
+// Each fault here also declares its Traits: what it does to processes, disks and links,
+// and how a trace tells it. Other packages ask for those, and never for its name.
+//
 // # Tactics
 //
 // A monkey strikes at random. With tactics it follows the protocol of one system instead:

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/sim/words"
@@ -14,42 +15,50 @@ func machineFaults() []*experiments.FaultKind {
 	kinds := []*experiments.FaultKind{
 		{Name: "kill", Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Die} },
 			Labels:  experiments.FaultLabels{Occurrence: "outage", Target: "killed processes", Failure: true},
+			Traits:  faultkind.Traits{Process: faultkind.Killed, Story: faultkind.Does("is killed", "are killed")},
 			Example: "{kill: A1, at: 10s, for: 5s}",
 			Doc: "The process is killed, but its machine stays up. Memory is lost; the disk keeps what was synced. Callers notice at " +
 				"once, because connections are refused. The process restarts when the fault ends, unless something else restarts it: the " +
 				"kubelet for a service on Kubernetes (`deploy`), or the supervisor for a system with the key `supervisor`. For a rolling restart, as in " +
 				"planned maintenance, use the target `rolling(SYSTEM)` and the key `every`."},
-		{Name: "crash", Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Crash) },
+		{Name: faultkind.Crash, Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Crash) },
 			Labels:  experiments.FaultLabels{Occurrence: "outage", Target: "crashed machines", Failure: true},
+			Traits:  faultkind.Traits{Process: faultkind.Crashed, Story: faultkind.Does("crashes", "crash")},
 			Example: "{crash: A1, at: 10s, for: 5s}",
 			Doc: "The whole machine stops, as in a power failure. Memory is lost; the disk keeps what was synced. Callers get " +
 				"no response, and wait until they time out. The machine restarts when the fault ends."},
 		{Name: "amnesia", Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Amnesia) },
 			Labels:  experiments.FaultLabels{Occurrence: "outage", Target: "wiped machines", Failure: true},
+			Traits:  faultkind.Traits{Process: faultkind.Crashed, Disk: faultkind.DiskErased, Story: faultkind.Does("crashes and loses its disk", "crash and lose their disks")},
 			Example: "{amnesia: random(1), at: 10s, for: 5s}",
 			Doc:     "The machine crashes and loses its disk. It restarts empty when the fault ends."},
 		{Name: "pause", Downs: true, New: func() param.Grouped { return pause{} },
 			Labels:  experiments.FaultLabels{Occurrence: "pause", Target: "paused machines"},
+			Traits:  faultkind.Traits{Process: faultkind.Frozen, Story: faultkind.Does("is paused", "are paused")},
 			Example: "{pause: random(1, store), at: 10s, for: 800ms, every: exponential(5s)}",
 			Doc: "The machine freezes, as in a long garbage collection. Its clock keeps running. Messages that arrive " +
 				"meanwhile are handled when the fault ends. If processes share a machine, only the targeted processes " +
 				"freeze. A failed liveness probe, or `supervisor.hung-after`, ends the pause by restarting the process."},
 		{Name: "slow", Machinewide: true, New: func() param.Grouped { return new(slow) },
 			Labels:  experiments.FaultLabels{Occurrence: "slowdown", Target: "slow machines"},
+			Traits:  faultkind.Traits{Process: faultkind.Slowed, Story: faultkind.Does("is slow", "are slow")},
 			Example: "{slow: A1, factor: 10, at: 10s, for: 30s}",
 			Doc:     "The machine still responds, but slowly. This is a grey failure: the machine is degraded without being down."},
 		{Name: "leak", Gradual: true, Downs: true, New: func() param.Grouped { return new(leak) },
 			Labels:  experiments.FaultLabels{Occurrence: "memory leak", Target: "leaking processes"},
+			Traits:  faultkind.Traits{Story: faultkind.Befalls("memory leaks on", faultkind.Detail{Param: "fills", Format: "full after %s"})},
 			Example: "{leak: each(store), fills: lognormal(30s, 0.3), restart: 2s, at: 10s, for: 60s}",
 			Doc: "The process uses more and more memory until it is killed. It restarts, and the leak begins again. Any other " +
 				"restart frees the memory, too. If `fills`, the time until memory runs out, is a fixed time, processes that start together are also killed " +
 				"together. To avoid this, use a distribution. The leak stops when the fault ends."},
 		{Name: "clock-jump", Machinewide: true, New: func() param.Grouped { return new(jump) },
 			Labels:  experiments.FaultLabels{Occurrence: "clock jump", Target: "jumping clocks"},
+			Traits:  faultkind.Traits{Story: faultkind.Does("has a clock jump", "have clock jumps")},
 			Example: "{clock-jump: B1, by: -250ms, at: 10s}",
 			Doc:     "The machine's clock jumps forwards or backwards."},
 		{Name: "clock-drift", Machinewide: true, Gradual: true, New: func() param.Grouped { return new(drift) },
 			Labels:  experiments.FaultLabels{Occurrence: "clock drift", Target: "drifting clocks"},
+			Traits:  faultkind.Traits{Story: faultkind.Does("has a clock that drifts", "have clocks that drift")},
 			Example: "{clock-drift: B1, ppm: 200, at: 10s, for: 1h}",
 			Doc:     "The machine's clock runs too fast or too slow. The error that has built up remains when the fault ends."},
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/network"
 	"nines/sim"
@@ -16,8 +17,9 @@ import (
 // monkeyFault strikes at random, like the Chaos Monkey of Netflix (2011).
 func monkeyFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
-		Name: "monkey", New: func() param.Grouped { return new(monkey) },
+		Name: faultkind.Monkey, New: func() param.Grouped { return new(monkey) },
 		Target:  "the machines that the random faults may target, such as all, A, store or web+db",
+		Traits:  faultkind.Traits{Random: true},
 		Example: "{monkey: store, kinds: [crash, pause, partition], at-once: 2, until: 40s}",
 		Doc: "A random fault injector, as in chaos testing. It causes other faults at random times, and each run gets different " +
 			"ones. The trace shows each fault as you would write it in a scenario. The keys `every` and `for` set how often the " +

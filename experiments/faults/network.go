@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/network"
 	"nines/nodes"
@@ -22,27 +23,38 @@ func All() []*experiments.FaultKind {
 // oneByOne ends the description of a network fault's target.
 const oneByOne = "One group may be each(db) or each-site(), which gives every machine or site its own schedule"
 
+// linksOf has the trait of each shape of a cut.
+var linksOf = map[network.Shape]faultkind.Links{
+	network.Split: faultkind.Split, network.OneWay: faultkind.OneWay, network.Bridge: faultkind.Bridged, network.Ring: faultkind.Ringed,
+}
+
 // partitions returns the shapes of a cut.
 func partitions() []*experiments.FaultKind {
-	shape := func(name string, s network.Shape, least, most int64, example, doc string) *experiments.FaultKind {
+	lost := []faultkind.Detail{{Param: "loss", Format: "%s lost", IsShare: true, Implied: "1"}}
+	shape := func(name string, s network.Shape, least, most int64, example string, told faultkind.Forms, doc string) *experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
 			Labels: experiments.FaultLabels{Occurrence: "partition", Target: "partitioned machines"},
+			Traits: faultkind.Traits{Links: linksOf[s], Story: faultkind.Story{Between: told, Details: lost}},
 			Cuts:   s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
 			Target: "a list of groups, each a selector of machines or a workload; if a group is a site, the clients there belong to it. " + oneByOne,
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
 	}
 	return []*experiments.FaultKind{
-		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
+		shape(faultkind.Partition, network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
+			faultkind.Forms{One: "{sides}"},
 			"A network partition: the groups cannot reach each other. Machines in the same group still can. If you "+
 				"name only one group, it is isolated from all other machines. A workload that has no site still reaches "+
 				"both sides, unless you name only one group and the workload calls a service behind DNS or on shared Kubernetes nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
+			faultkind.Forms{One: "messages from {first} do not reach {second}"},
 			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach no machine outside it."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",
+			faultkind.Forms{One: "{sides}, but {first} still reaches each side", Several: "{sides}, but {first} still reach each side"},
 			"The first group can reach all others, but the others cannot reach each other."),
 		shape("ring", network.Ring, 4, 0, "{ring: [A1, A2, B1, B2], at: 10s, for: 20s}",
+			faultkind.Forms{One: "{groups} form a ring, in which each reaches only its neighbours"},
 			"Each group can reach only its two neighbours in the list. The first and the last group are neighbours, too."),
 	}
 }
@@ -131,6 +143,18 @@ func degrade() *experiments.FaultKind {
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
 		Doc:     "The links between the groups become slow or unreliable, in both directions. The parameters say how. This is a grey failure: the network is degraded without being down.",
 		New:     func() param.Grouped { return new(degradation) },
+		Traits: faultkind.Traits{Links: faultkind.Degraded, Story: faultkind.Story{
+			Between: faultkind.Forms{One: "the links from {first} to {second} degrade in both directions"},
+			Details: []faultkind.Detail{
+				{Param: "latency", Format: "%s times the latency"},
+				{Param: "delay", Format: "an extra delay of %s"},
+				{Param: "bandwidth", Format: "%s times the bandwidth"},
+				{Param: "loss", Format: "%s lost", IsShare: true},
+				{Param: "duplicate", Format: "%s duplicated", IsShare: true},
+				{Param: "reorder", Format: "%s reordered", IsShare: true},
+				{Param: "corrupt", Format: "%s damaged", IsShare: true},
+			},
+		}},
 	}
 }
 
@@ -189,6 +213,7 @@ func deadPath() *experiments.FaultKind {
 		Name: "dead-path", Path: true,
 		Target:  "the name of a path between sites, as defined under the scenario's key `links`",
 		Labels:  experiments.FaultLabels{Occurrence: "path outage", Target: "failed path", Failure: true},
+		Traits:  faultkind.Traits{Story: faultkind.Story{Whole: "network path %q stops working"}},
 		Example: "{dead-path: north, at: 10s, for: 20s}",
 		Doc: "A path between sites, such as a cable or a switch, stops working. Messages on it are lost. After some " +
 			"time, messages take the next path that works. The key `links.reroute` sets this time.",

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
@@ -162,13 +163,14 @@ func progress(s *experiments.Scenario, others []string, grace time.Duration) (ru
 // monkeys returns the faults of a scenario that has a monkey, or else a monkey. It lays ambushes,
 // unless the scenario says how often it strikes.
 func monkeys(s *experiments.Scenario) *document.Node {
-	faults := s.Resolved.Get("faults")
+	ambushing := func(monkey *document.Node) *document.Node { return with(monkey, "ambush", document.NewText("true")) }
 	if !slices.ContainsFunc(s.Faults, isMonkey) {
-		faults = with(nil, "trouble", with(nil, "monkey", document.NewText("all")))
+		return with(nil, "trouble", ambushing(with(nil, faultkind.Monkey, document.NewText("all"))))
 	}
-	for _, f := range faults.Entries {
-		if f.Value.Get("monkey") != nil && f.Value.Get("ambush") == nil && f.Value.Get("every") == nil {
-			faults = with(faults, f.Key.Text, with(f.Value, "ambush", document.NewText("true")))
+	faults := s.Resolved.Get("faults")
+	for _, f := range s.Faults {
+		if keys := faults.Get(f.Name); f.Kind.Traits.Random && keys.Get("ambush") == nil && keys.Get("every") == nil {
+			faults = with(faults, f.Name, ambushing(keys))
 		}
 	}
 	return faults

@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/sim/words"
@@ -73,7 +74,7 @@ func runAndJudge(s *experiments.Scenario, seed uint64, stop func() bool, promise
 func (w *world) overwhelmed(system string) bool {
 	destroyed := 0
 	for _, p := range w.seen.Episodes {
-		if f := p.As; f != nil && f.Name != p.Fault && f.Kind.Name == "fail" && strings.HasPrefix(f.Target.Text, system+".") {
+		if f := p.As; f != nil && f.Name != p.Fault && f.Kind.Traits.Disk == faultkind.DiskFailed && strings.HasPrefix(f.Target.Text, system+".") {
 			destroyed++
 		}
 	}

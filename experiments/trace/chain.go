@@ -138,11 +138,7 @@ func (c *chain) victims(f *Fault) []int64 {
 		}
 		return n
 	}
-	sides := f.Targets
-	if f.Kind == "bridge" && len(sides) > 1 { // the first reaches everybody
-		sides = sides[1:]
-	}
-	return slices.MinFunc(sides, func(a, b []int64) int { return cmp.Compare(servers(a), servers(b)) })
+	return slices.MinFunc(f.sides(), func(a, b []int64) int { return cmp.Compare(servers(a), servers(b)) })
 }
 
 func (c *chain) addLate(m *Message, fault string) {

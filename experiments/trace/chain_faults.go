@@ -3,6 +3,7 @@ package trace
 import (
 	"slices"
 
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/sim"
 )
 
@@ -11,9 +12,9 @@ func (c *chain) delay(m *Message) (fault int64, until sim.Time) {
 	fault, until = m.Fault, m.Ended
 	for _, i := range c.episodes {
 		switch f := &c.Faults[i]; {
-		case f.Kind == "pause" && f.hits(m.To, until, until) && f.To > until:
+		case f.traits().Process == faultkind.Frozen && f.hits(m.To, until, until) && f.To > until:
 			fault, until = i, f.To
-		case f.Kind == "degrade" && fault == None && f.slows(m):
+		case f.traits().Links == faultkind.Degraded && fault == None && f.slows(m):
 			fault = i
 		}
 	}

@@ -129,7 +129,7 @@ func episode(p *experiments.Episode, f *experiments.Fault) Fault {
 	if p.As != nil {
 		f = p.As
 	}
-	fault := Fault{Name: p.Fault, Kind: f.Kind.Name, Text: f.String(), From: p.From, To: p.To, Effect: p.Effect()}
+	fault := Fault{Name: p.Fault, Kind: f.Kind.Name, Text: f.String(), From: p.From, To: p.To, Effect: p.Effect(), recorded: f.Kind}
 	fault.selector, fault.wears, fault.holdsOne = f.Target.String(), p.As == nil, f.Kind.OneMessage
 	fault.takesTurns = f.Kind.Groups && (f.Target.Each || f.Target.Rolling)
 	fault.params = make(map[string]string)

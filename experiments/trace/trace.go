@@ -3,6 +3,7 @@ package trace
 import (
 	"strings"
 
+	"nines/experiments"
 	"nines/sim"
 	"nines/sim/words"
 	"nines/workloads/history"
@@ -72,12 +73,13 @@ type Fault struct {
 	Held    int64     `json:"-"`                // the first of Messages that it held back, from 1; 0: none
 
 	// What a story needs besides. A file has none of it.
-	selector   string            // its target as the scenario has it
-	params     map[string]string // of its kind, with the defaults
-	components []string          // that it hit; Targets has only their machines
-	wears      bool              // it stands for all failures of components with a lifetime
-	takesTurns bool              // it is a network fault that goes through machines or sites
-	holdsOne   bool              // it holds back a single message; all others pass between its groups
+	recorded   *experiments.FaultKind // nil unless a run was recorded
+	selector   string                 // its target as the scenario has it
+	params     map[string]string      // of its kind, with the defaults
+	components []string               // that it hit; Targets has only their machines
+	wears      bool                   // it stands for all failures of components with a lifetime
+	takesTurns bool                   // it is a network fault that goes through machines or sites
+	holdsOne   bool                   // it holds back a single message; all others pass between its groups
 }
 
 // Tale is a sort of thing that a system tells of itself.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/experiments/systems/coordinator"
 	"nines/experiments/systems/internal/shared"
@@ -217,13 +218,13 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		}
 	}
 	for _, f := range s.Faults {
-		switch worn := f.Kind.Name == "worn-disk"; {
-		case !o.real() && (worn || shared.Damages(f.Kind)):
+		switch worn := f.Kind.Traits.Disk == faultkind.DiskWorn; {
+		case !o.real() && (worn || f.Kind.Traits.Corrupts()):
 			all = append(all, fmt.Sprintf("fault %q has no effect on DataNodes that store no real data. Set fidelity: bytes.", f.Name))
 		case worn && o.carried(s, name) < min(o.settings().FileSize, o.BlockSize):
 			all = append(all, fmt.Sprintf("fault %q sees less data than you may expect: for a "+
 				"replica of this size, a DataNode writes only %d bytes to its simulated disk.", f.Name, sample))
-		case f.Kind.Name == "slow" && onlyDataNodes(s, name, f.Target):
+		case f.Kind.Traits.Process == faultkind.Slowed && onlyDataNodes(s, name, f.Target):
 			all = append(all, fmt.Sprintf("fault %q slows CPUs, but a DataNode's transfers use no CPU. Use slow-disk, or `degrade` with `bandwidth`.", f.Name))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/disk"
@@ -19,6 +20,7 @@ import (
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
 		Name: "decommission", Target: "DataNodes of an hdfs", Labels: experiments.FaultLabels{Occurrence: "decommission", Target: "retired DataNodes"},
+		Traits:  faultkind.Traits{Story: faultkind.Does("is being decommissioned", "are being decommissioned")},
 		Example: "{decommission: A1, at: 10s, for: 20s}", New: func() param.Grouped { return decommission{} },
 		Doc: "Decommissions DataNodes of an `hdfs` system: they receive no new blocks, and their blocks are copied " +
 			"to other DataNodes. The event `decommissioned` marks when a DataNode can safely be switched off. " +

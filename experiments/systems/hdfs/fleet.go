@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/systems/internal/stripes"
 	"nines/network"
@@ -109,14 +110,19 @@ type translator struct {
 	index    map[string]int   // by the name of a DataNode
 }
 
-// harms has the kinds of fault that stripes follow.
-var harms = map[string]stripes.Harm{
-	"crash": stripes.Silences, "kill": stripes.Silences, "pause": stripes.Silences, "partition": stripes.Silences,
-	"amnesia": stripes.Wipes, "fail": stripes.FailsDisk,
+// harmOf returns what a fault does to stripes, if they can follow it.
+func harmOf(t *faultkind.Traits) (harm stripes.Harm, known bool) {
+	switch t.Disk {
+	case faultkind.DiskErased:
+		return stripes.Wipes, true
+	case faultkind.DiskFailed:
+		return stripes.FailsDisk, true
+	}
+	return stripes.Silences, t.StopsProcess() || t.Links == faultkind.Split
 }
 
 func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) {
-	harm, known := harms[f.Kind.Name]
+	harm, known := harmOf(&f.Kind.Traits)
 	if !known {
 		return h, fmt.Errorf("it knows crash, kill, pause, partition, amnesia and fail, but not %s", f.Kind.Name)
 	}

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/measures"
-	"nines/experiments/systems/internal/shared"
 	protocol "nines/nodes/storage/hdfs"
 	"nines/sim"
 	"nines/sim/words"
@@ -87,10 +87,17 @@ func verdict(reason string) experiments.Quantity {
 	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason}
 }
 
+// leadsToRepair tells whether the NameNode makes new copies of the blocks that a fault takes away.
+func leadsToRepair(f *experiments.Fault) bool {
+	t := &f.Kind.Traits
+	_, retires := f.Harm.(decommission)
+	return retires || t.EndsProcess() || t.Disk == faultkind.DiskFailed || t.Disk == faultkind.DiskDead
+}
+
 func replicated(o *experiments.Observation, a *account) experiments.Quantity {
 	hinders := func(p *experiments.Episode) bool {
 		lasts := p.To == sim.Never && p.As != nil && !p.As.Kind.Instant
-		return lasts && !slices.Contains([]string{"crash", "kill", "amnesia", "fail", "dead-disk", "decommission"}, p.As.Kind.Name)
+		return lasts && !leadsToRepair(p.As)
 	}
 	hindered := slices.ContainsFunc(o.Episodes, hinders)
 	noNameNode := a.Short > 0 && !a.Serving && a.Until <= o.End
@@ -162,7 +169,7 @@ func detection(o *experiments.Observation, args experiments.Arguments) experimen
 func replicationTime(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q, a := experiments.Quantity{Unit: experiments.Recovery}, accountOf(o, args)
 	rots := slices.ContainsFunc(o.Episodes, func(p *experiments.Episode) bool {
-		return p.Fault == args["fault"] && p.As != nil && shared.Damages(p.As.Kind)
+		return p.Fault == args["fault"] && p.As != nil && p.As.Kind.Traits.Corrupts()
 	})
 	for _, strike := range measures.Strikes(o, args["fault"]) {
 		spell := experiments.Spell{Length: o.End.Sub(strike.From)}

@@ -32,7 +32,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	s := &system{world: w, name: name, options: o, failures: make(map[int64]int64)}
 	settings := o.settings()
 	settings.Carried, settings.Exit = o.carried(w.Scenario, name), s.exit
-	settings.Rots = slices.ContainsFunc(w.Scenario.Faults, func(f experiments.Fault) bool { return shared.Damages(f.Kind) })
+	settings.Rots = slices.ContainsFunc(w.Scenario.Faults, func(f experiments.Fault) bool { return f.Kind.Traits.Corrupts() })
 	settings.Lost = func(blocks int64) { w.Occur(name, loss, blocks) }
 	settings.Failover.Path = "/" + name
 	settings.Failover.Dial = func(env *nodes.Env) *zookeeper.Client { return coordinator.Dial(w, o.coordinator, env) }

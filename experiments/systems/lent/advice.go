@@ -51,7 +51,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		}
 	}
 	for _, f := range s.Faults {
-		if !shared.Damages(f.Kind) || len(f.Target.Groups) == 0 {
+		if !f.Kind.Traits.Corrupts() || len(f.Target.Groups) == 0 {
 			continue
 		}
 		meant := s.Machines(f.Target.Groups[0])

@@ -58,7 +58,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		o.broker = param.Spread(1, s.Sites, s.Zones)
 	}
 	o.audit.fails = func() bool {
-		return o.cheats != nil || slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return shared.Damages(f.Kind) || f.Kind.Name == "monkey" })
+		return o.cheats != nil || slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Kind.Traits.Corrupts() || f.Kind.Traits.Random })
 	}
 	switch brokers, p := (&experiments.Placement{Replicas: o.broker}).Machines(), o.settings(); {
 	case brokers != 1:

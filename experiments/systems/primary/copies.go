@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes/operations/backup"
 	protocol "nines/nodes/replication/primary"
@@ -207,7 +208,7 @@ func (c *copies) keepsCopies(system, machine string) bool {
 // sharedFate warns of a fault that is aimed at the replicas' disks and takes the copies along.
 func (o *options) sharedFate(s *experiments.Scenario) string {
 	for _, f := range s.Faults {
-		if !o.any() || f.Kind.Name != "amnesia" || f.Target.Each || f.Target.Rolling {
+		if !o.any() || f.Kind.Traits.Disk != faultkind.DiskErased || f.Target.Each || f.Target.Rolling {
 			continue
 		}
 		for _, g := range f.Target.Groups {

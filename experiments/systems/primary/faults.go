@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 )
@@ -16,6 +17,9 @@ const deleteName = "delete"
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
 		Name: deleteName, Instant: true, Target: "a system of kind primary", Labels: experiments.FaultLabels{Occurrence: "deletion"},
+		Traits: faultkind.Traits{Story: faultkind.Story{
+			Whole: "data in %q is deleted by mistake", Details: []faultkind.Detail{{Param: "share", Format: "%s of the keys", IsShare: true}},
+		}},
 		Example: "{delete: store, share: 30%, at: 10s}",
 		New:     func() param.Grouped { return new(deletion) },
 		Doc: "Data is deleted by mistake. The primary executes the deletion, and replicates it to all standbys. Only a backup " +

@@ -48,7 +48,7 @@ func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 			if m.TakesOver() && s.runs(id) { // its draw may be a long one
 				o.Until = max(o.Until, s.World.Engine.Now().Add(reacts))
 			}
-			if wait := s.unwritten(); wait > 0 && s.suffers(id, "full-disk", "dead-disk", "worn-disk", "fail") { // it has not noticed yet
+			if wait := s.unwritten(); wait > 0 && s.suffers(id, failsWrites) { // it has not noticed yet
 				counts := s.options.SavePoints != nil
 				o = o.Join(experiments.Outlook{Until: changed.Add(wait + reacts), Counting: counts, Metered: counts})
 			}

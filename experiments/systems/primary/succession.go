@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"
@@ -162,18 +163,22 @@ func (s *store) manager() *protocol.Manager {
 
 // isOnlyFull tells whether a full disk has stopped a machine, and nothing silences it besides.
 func (s *store) isOnlyFull(id nodes.ID) bool {
-	stopped := s.member(id) == nil && s.suffers(id, "full-disk")
-	return stopped && s.reachesManager(id) && !s.suffers(id, "crash", "kill", "pause", "amnesia", "dead-disk", "worn-disk", "fail")
+	stopped := s.member(id) == nil && s.suffers(id, fillsDisk)
+	return stopped && s.reachesManager(id) && !s.suffers(id, silencesMember)
 }
 
 func (s *store) inForce(e *experiments.Episode) bool {
 	return e.To > s.World.Engine.Now() && e.As != nil
 }
 
-// suffers tells whether a fault of one of these kinds is in force on a machine.
-func (s *store) suffers(id nodes.ID, kinds ...string) bool {
+func fillsDisk(t *faultkind.Traits) bool      { return t.Disk == faultkind.DiskFull }
+func failsWrites(t *faultkind.Traits) bool    { return fillsDisk(t) || t.BreaksDisk() }
+func silencesMember(t *faultkind.Traits) bool { return t.StopsProcess() || t.BreaksDisk() }
+
+// suffers tells whether a fault with a trait is in force on a machine.
+func (s *store) suffers(id nodes.ID, has func(*faultkind.Traits) bool) bool {
 	return slices.ContainsFunc(s.World.Episodes, func(e *experiments.Episode) bool {
-		return s.inForce(e) && slices.Contains(kinds, e.As.Kind.Name) && e.Group(id) > 0
+		return s.inForce(e) && has(&e.As.Kind.Traits) && e.Group(id) > 0
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/consensus/host"
@@ -16,16 +17,16 @@ import (
 // Faults are what an operator does to a group. They are faults so that they have
 // schedules and selectors, and so that measures can speak of the time during them.
 func Faults() []*experiments.FaultKind {
-	kind := func(name, example, doc string, a param.Grouped) *experiments.FaultKind {
+	kind := func(name, example string, story faultkind.Story, doc string, a param.Grouped) *experiments.FaultKind {
 		return &experiments.FaultKind{Name: name, Doc: doc, Example: example, Target: "machines of a consensus group", New: func() param.Grouped { return a },
-			Labels: experiments.FaultLabels{Occurrence: "membership change", Target: "changed members"}}
+			Labels: experiments.FaultLabels{Occurrence: "membership change", Target: "changed members"}, Traits: faultkind.Traits{Story: story}}
 	}
 	return []*experiments.FaultKind{
-		kind("join", "{join: B1, at: 10s}",
+		kind("join", "{join: B1, at: 10s}", faultkind.Does("is asked to join the group", "are asked to join the group"),
 			"Machines join their consensus group, one at a time. Each becomes a voter once it has caught up with the log. They leave the "+
 				"group when the fault ends.",
 			&membership{func(p *host.Plan, s raft.Set) { p.Voters |= s }}),
-		kind("leave", "{leave: A1, at: 10s, for: 20s}",
+		kind("leave", "{leave: A1, at: 10s, for: 20s}", faultkind.Does("is asked to leave the group", "are asked to leave the group"),
 			"Machines leave their consensus group, one at a time, if a working majority remains. They keep running, and join again when the fault ends.",
 			&membership{func(p *host.Plan, s raft.Set) { p.Voters &^= s }}),
 		transferKind(),

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
@@ -14,6 +15,7 @@ import (
 func transferKind() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "transfer", Labels: experiments.FaultLabels{Occurrence: "leader transfer", Target: "new leader"},
+		Traits:  faultkind.Traits{Story: faultkind.Does("is asked to become the leader", "are asked to become the leader")},
 		Example: "{transfer: B, at: 10s, for: 1s}", Target: "machines of a consensus group, or of a store with a primary",
 		Doc: "The leader transfers its leadership to one of the target machines. While the fault lasts, any later leader outside the " +
 			"targets does the same. In a system of kind `primary` this is a planned switchover, which loses no acknowledged write; target the system " +

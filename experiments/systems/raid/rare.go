@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes/storage/durability"
 )
 
@@ -70,8 +71,8 @@ func (o *options) Rarity(s *experiments.Scenario, p *experiments.Placed, event s
 func (o *options) wear(s *experiments.Scenario, p *experiments.Placed) (wear *experiments.Fault, err error) {
 	for i := range s.Faults {
 		switch f := &s.Faults[i]; {
-		case f.Kind.Name == "fail" && !hits(s, f.Target.Groups, p.Name):
-		case f.Kind.Name == "fail" && f.Target.Each && f.Life != nil && wear == nil:
+		case f.Kind.Traits.Disk == faultkind.DiskFailed && !hits(s, f.Target.Groups, p.Name):
+		case f.Kind.Traits.Disk == faultkind.DiskFailed && f.Target.Each && f.Life != nil && wear == nil:
 			wear = f
 		default:
 			err = fmt.Errorf("disk wear must be the only fault, but the scenario also has fault %q", f.Name)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes/disk"
 	"nines/nodes/storage/raid"
 	"nines/sim"
@@ -32,7 +33,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	rebuilds := !o.counters || o.spares > 0
 	for i := range s.Faults {
 		f := &s.Faults[i]
-		if f.Kind.Name != "fail" || f.Life == nil || !hits(s, f.Target.Groups, p.Name) {
+		if f.Kind.Traits.Disk != faultkind.DiskFailed || f.Life == nil || !hits(s, f.Target.Groups, p.Name) {
 			continue
 		}
 		repair := f.Harm.(experiments.Repaired).Repair()

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 )
@@ -14,6 +15,7 @@ func errorsFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "errors", New: func() param.Grouped { return new(failing) }, Target: "machines of a service, such as web.1",
 		Labels:  experiments.FaultLabels{Occurrence: "error burst", Target: "failing machines"},
+		Traits:  faultkind.Traits{Story: faultkind.Does("returns errors", "return errors", faultkind.Detail{Param: "share", Format: "%s of requests fail", IsShare: true})},
 		Example: "{errors: web, share: 30%, at: 10s, for: 30s}",
 		Doc: "Makes machines of a service return errors such as HTTP 500, as after a bad configuration change. A request that fails this way makes no downstream calls. " +
 			"Health checks notice the fault only with `probe: deep` (a check that fails when requests do), and a restart does not fix it.",

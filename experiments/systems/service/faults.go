@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/operations/deployment"
@@ -18,12 +19,22 @@ import (
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{
 		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with `deploy` or `autoscale`, which runs as Kubernetes pods",
-			Labels:  experiments.FaultLabels{Occurrence: "release", Target: "released service"},
+			Labels: experiments.FaultLabels{Occurrence: "release", Target: "released service"},
+			Traits: faultkind.Traits{Process: faultkind.Released, Story: faultkind.Story{
+				Whole: "a new version of %q is rolled out",
+				Details: []faultkind.Detail{
+					{Param: "errors", Format: "%s of requests fail", IsShare: true, Implied: "0"},
+					{Param: "slowdown", Format: "%s times the processing time", Implied: "1"},
+					{Param: "fills", Format: "out of memory after %s"},
+					{Param: "broken", Format: "it never starts serving (%s)", Implied: "no"},
+				},
+			}},
 			Example: "{release: web, errors: 20%, at: 10s, for: 10m}",
 			Doc: "Rolls out a new version of a service. The version is healthy unless a parameter gives it a defect. " +
 				"When the fault ends, a defective version is rolled back, as if by an operator, in a second rollout. A healthy version stays."},
 		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a service with `deploy` (a Kubernetes Deployment), a node pool or some of their machines, such as web, web.A or rolling(web)",
 			Labels:  experiments.FaultLabels{Occurrence: "maintenance", Target: "drained machines"},
+			Traits:  faultkind.Traits{Process: faultkind.Drained, Story: faultkind.Does("is drained for maintenance", "are drained for maintenance")},
 			Example: "{maintenance: web, at: 10s, for: 10m}",
 			Doc: "Drains all target machines at the same time, like kubectl drain. " +
 				"Their pods are evicted as fast as the pod disruption budget allows, and replaced on other machines. " +

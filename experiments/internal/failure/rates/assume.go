@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim/words"
 )
@@ -117,7 +118,7 @@ func faultsFor(f *experiments.File, s *experiments.Scenario, g Gaps) *document.N
 		for number := 2; isTaken(name); number++ {
 			name = fmt.Sprint(stem, "-", number)
 		}
-		fault := document.NewMap(entry("crash", target), entry("life", rate.Life()), entry("repair", rate.Repair()), entry("assumed", "true"))
+		fault := document.NewMap(entry(faultkind.Crash, target), entry("life", rate.Life()), entry("repair", rate.Repair()), entry("assumed", "true"))
 		faults.Entries = append(faults.Entries, document.NewEntry(name, fault))
 	}
 	if len(g.Machines) > 0 {

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -103,7 +104,7 @@ func (v *survey) hasRate(id nodes.ID) bool { return v.rated[id] || v.providers[v
 // isOutage tells whether a risk says how often its targets fail.
 func isOutage(f experiments.Fault) bool {
 	crashesMachine := f.Kind.Downs && f.Kind.Machinewide
-	crashesProcess := f.Kind.Name == "kill" && !f.Periodic() // otherwise it is a planned restart
+	crashesProcess := f.Kind.Traits.Process == faultkind.Killed && !f.Periodic() // otherwise it is a planned restart
 	return !f.Target.Rolling && f.If != experiments.Calm && (crashesMachine || crashesProcess)
 }
 

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -88,7 +89,7 @@ func (d design) originOf(m year.Mode) origin {
 		return origin{symptom: ofZone}
 	case m.Role == judge.BalancerRole:
 		o.symptom = ofBalancer
-	case f.Kind.Name == "release" || f.Kind.Name == "maintenance":
+	case f.Kind.Traits.Process == faultkind.Released || f.Kind.Traits.Process == faultkind.Drained:
 		o.symptom = ofRelease
 	}
 	if hit := d.systemsOf(o.fault); o.system == "" && o.with == "" && len(hit) == 1 {
@@ -226,7 +227,7 @@ func (d design) limitOf(c *cause, tried bool) Limit {
 	switch f, p := d.Fault(l.Fault), d.System(l.System); {
 	case p != nil && (d.isProvider(p) || d.Managed(p.Name)):
 		l.Reason = Provider
-	case c.symptom == ofRelease && f.Kind.Name == "release" && f.Node().Get("errors") != nil:
+	case c.symptom == ofRelease && f.Kind.Traits.Process == faultkind.Released && f.Node().Get("errors") != nil:
 		l.Reason = BadRelease
 	case c.symptom == ofMachine && isAimedAt(*f, c.system):
 		l.Reason = WholeSystem

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 	"nines/sim/dist"
@@ -119,7 +120,7 @@ func (d design) loneTargetOf(f *experiments.Fault) (part string) {
 // is so if they have a failure rate apart from it, or if the system may be a provider.
 func (d design) failsAsAWhole(f *experiments.Fault, p *experiments.Placed) bool {
 	hasOwnRate := slices.ContainsFunc(d.Faults, func(other experiments.Fault) bool {
-		return other.Target.EachMachine() && other.Kind == f.Kind && slices.Contains(d.systemsOf(other.Name), p.Name)
+		return other.Target.EachMachine() && other.Kind.Name == f.Kind.Name && slices.Contains(d.systemsOf(other.Name), p.Name)
 	})
 	return isAimedAt(*f, p.Name) && (hasOwnRate || d.mayBeProvider(p))
 }
@@ -183,7 +184,7 @@ func (d design) oneAtATime(c *cause) []option {
 		return nil
 	}
 	length, ends := f.Length()
-	isPlannedRestart := f.Periodic() && ends && (f.Kind.Name == "kill" || f.Kind.Name == "crash")
+	isPlannedRestart := f.Periodic() && ends && f.Kind.Traits.EndsProcess() && f.Kind.Traits.Disk != faultkind.DiskErased
 	if !isPlannedRestart || !isAimedAt(*f, p.Name) {
 		return nil
 	}

@@ -109,7 +109,7 @@ func (s *subject) operand(token string) string {
 		return percent(s.cause.lasting())
 	case "fault":
 		if f := d.Fault(cmp.Or(s.cause.faults...)); f != nil {
-			return f.Kind.Name
+			return cmp.Or(f.Kind.Traits.Like, f.Kind.Name)
 		}
 		return unset
 	case "is-target":

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes"
 	"nines/sim"
@@ -105,7 +106,7 @@ func (s *Study) Prelude(l *Loss) (changes []document.Entry, delay time.Duration)
 	}
 	text := func(key, value string) document.Entry { return document.NewEntry(key, document.NewText(value)) }
 	for i, target := range l.Gathered.After {
-		fault := document.NewMap(text("crash", target), text("at", sim.FormatDuration(s.crashAt+delay)), text("for", sim.FormatDuration(l.Gathered.away)))
+		fault := document.NewMap(text(faultkind.Crash, target), text("at", sim.FormatDuration(s.crashAt+delay)), text("for", sim.FormatDuration(l.Gathered.away)))
 		changes = append(changes, document.NewEntry(fmt.Sprint("faults.earlier-", i+1), fault))
 		delay += 2 * l.Gathered.away
 	}

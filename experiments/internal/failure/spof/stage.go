@@ -15,9 +15,11 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/fates"
+	"nines/experiments/internal/vocabulary/kinds"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -141,7 +143,7 @@ func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 
 // crash returns a fault that crashes the target permanently.
 func (s *Study) crash(target string, at time.Duration) experiments.Fault {
-	kind := s.Registry.Fault("crash")
+	kind := kinds.Fault(s.Registry, faultkind.Crash)
 	selector := experiments.Selector{Name: target}
 	if several, err := experiments.ParseSelector(target); err == nil && several.Any != nil { // a union, such as a+b
 		selector = several

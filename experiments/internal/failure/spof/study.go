@@ -14,6 +14,7 @@ import (
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 	"nines/sim/words"
@@ -102,7 +103,7 @@ type Study struct {
 func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Study, error) {
 	s := &Study{Options: o, variant: variant}
 	s.baselineStress = sync.OnceValues(s.stressHealthy)
-	if o.Registry.Fault("crash") == nil {
+	if o.Registry.Fault(faultkind.Crash) == nil {
 		return nil, errors.New("spof needs the fault kind `crash`, which this program has not registered")
 	}
 	if err := s.setStage(file, variant); err != nil {

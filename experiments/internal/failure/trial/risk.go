@@ -11,6 +11,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
@@ -144,7 +145,7 @@ func (s *Stage) isOfPlaces(selector experiments.Selector) bool {
 func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
 	r := modes.NewRisk(f, w.Turns(f))
 	for _, p := range w.Scenario.Systems {
-		if f.Kind.Instant || f.Kind.Name == "amnesia" {
+		if f.Kind.Instant || f.Kind.Traits.Disk == faultkind.DiskErased {
 			r.Restore = max(r.Restore, traits.Of(p.Options).RestoreTime.Seconds())
 		}
 	}

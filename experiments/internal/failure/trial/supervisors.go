@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -17,7 +18,7 @@ func (s *Stage) checkSupervisors(w *experiments.World) error {
 			continue
 		}
 		for _, f := range s.Scenario.Faults {
-			restarts := f.Kind.Name == "kill" || f.Kind.Name == "pause" && p.Supervisor.HungAfter > 0
+			restarts := f.Kind.Traits.Process == faultkind.Killed || f.Kind.Traits.Process == faultkind.Frozen && p.Supervisor.HungAfter > 0
 			if restarts && !f.Off() && s.counts(&f) && rates.MayAim(w, f, p.Name) {
 				return refuse("the fault %q uses up the restart attempts of system %q, and nines year cannot carry that count from one trial to the next. "+
 					"Remove supervisor.attempts for the best case, or supervisor for the worst", f.Name, p.Name)

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/vocabulary/intro"
 )
@@ -29,7 +30,7 @@ func each(system string) string { return "each(" + system + ")" }
 // riskOf returns the name of the first fault that crashes a target at a rate; empty if there is none.
 func riskOf(design *document.Node, target string) string {
 	for _, e := range yamledit.Entries(design.Get("faults")) {
-		if text(e.Value.Get("crash")) == target && e.Value.Get("life") != nil {
+		if text(e.Value.Get(faultkind.Crash)) == target && e.Value.Get("life") != nil {
 			return e.Key.Text
 		}
 	}
@@ -51,7 +52,7 @@ func (c *change) addRisk(part, target, life, repair string) (name string) {
 	if name = c.unused(riskName(part)); checkName(name) != nil {
 		name = c.unused(riskName("part")) // the name of the part has all the length that a name may have
 	}
-	c.put(document.NewMap(entry("crash", target), entry("life", life), entry("repair", repair)), "faults", name)
+	c.put(document.NewMap(entry(faultkind.Crash, target), entry("life", life), entry("repair", repair)), "faults", name)
 	return name
 }
 

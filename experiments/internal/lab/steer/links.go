@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/nodes"
 	"nines/sim"
@@ -16,7 +17,7 @@ import (
 func (d *actionWriter) cut(a Action) ([]draft, error) {
 	if len(a.Sites) == 0 {
 		selectors, err := d.selectors(a.Machines)
-		return d.strike("cut", "partition", together(selectors), selectors), err
+		return d.strike("cut", faultkind.Partition, together(selectors), selectors), err
 	}
 	if err := d.checkLink(a.Sites); err != nil {
 		return nil, err
@@ -25,7 +26,7 @@ func (d *actionWriter) cut(a Action) ([]draft, error) {
 	if len(a.Sites) == 2 {
 		target = document.NewList(target, document.NewText(a.Sites[1]))
 	}
-	return d.strike("cut", "partition", target, a.Sites), nil
+	return d.strike("cut", faultkind.Partition, target, a.Sites), nil
 }
 
 func (d *actionWriter) checkLink(places []string) error {
@@ -193,7 +194,7 @@ func (d *actionWriter) keeping(ended []episode, places []string, begins sim.Time
 		}
 		done = append(done, e.Fault)
 		targets := pairs(others)
-		if !bySites || e.As.Kind.Name != "partition" || len(targets) > restMax {
+		if !bySites || e.As.Kind.Traits.Links != faultkind.Split || len(targets) > restMax {
 			d.note = "Fault \"" + e.Fault + "\" ends on all links that it affects."
 			continue
 		}
@@ -241,7 +242,7 @@ func pairs(links []link) (targets []*document.Node) {
 
 // remainder returns a fault that goes on with a partition between other groups, until that would have ended.
 func (e episode) remainder(target *document.Node, from sim.Time) *document.Node {
-	rest := document.NewMap(document.NewEntry("partition", target), document.NewEntry("at", instant(from)))
+	rest := document.NewMap(document.NewEntry(e.As.Kind.Name, target), document.NewEntry("at", instant(from)))
 	if e.As.Lasts {
 		rest = yamledit.With(rest, []string{"for"}, length(max(0, e.From.Add(e.As.For).Sub(from))))
 	}

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/lab/glance"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes"
 	"nines/sim/words"
 )
@@ -90,7 +91,7 @@ func (d *actionWriter) restart(a Action) ([]draft, error) {
 		return nil, fmt.Errorf("%s not stopped by a fault, so there is none to end", are(a.Machines))
 	}
 	if found == nil {
-		return d.strike("restart", "crash", together(selectors), selectors, document.NewEntry("for", length(momentTicks*d.tick()))), nil
+		return d.strike("restart", faultkind.Crash, together(selectors), selectors, document.NewEntry("for", length(momentTicks*d.tick()))), nil
 	}
 	for _, e := range found {
 		if !within(e.world, e.Targets[0], a.Machines) {
@@ -115,7 +116,7 @@ func (d *actionWriter) fail(a Action) ([]draft, error) {
 		case shows(w, a.System, glance.Part{Name: part, State: "rebuilding"}): // a fault would change nothing
 			err = fmt.Errorf("the disk %s has failed already and is being rebuilt: choose another one", disk)
 		default:
-			return d.add("faults."+d.unused("fail", 1), document.NewMap(entry("fail", disk), document.NewEntry("at", instant(d.at))), has), nil
+			return d.add("faults."+d.unused("fail", 1), document.NewMap(entry(faultkind.Fail, disk), document.NewEntry("at", instant(d.at))), has), nil
 		}
 	}
 	return nil, err

@@ -4,16 +4,11 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/resilience/guard"
 	"nines/sim"
-)
-
-// The faults that leave a caller without any answer, and those that end the caller itself.
-var (
-	silencing = []string{"crash", "amnesia", "partition", "one-way", "bridge", "ring"}
-	stopping  = []string{"crash", "amnesia", "kill"}
 )
 
 // stuckMin is how long a call must have been seen to wait, before it is taken to wait through skipped time too.
@@ -23,7 +18,7 @@ const stuckMin = sim.Time(5 * time.Second)
 // fault has silenced.
 func (o observed) hungCall() (longest sim.Time) {
 	for _, a := range o.Askings {
-		if a.From == o.system.Name && o.onsets(silencing, a.To) != nil {
+		if a.From == o.system.Name && o.onsets((*faultkind.Traits).Silences, a.To) != nil {
 			longest = max(longest, o.longestWait(a.Journal.Entries))
 		}
 	}
@@ -38,7 +33,7 @@ func (o observed) longestWait(calls []ask.Entry) (longest sim.Time) {
 			slowestEnded = max(slowestEnded, c.Return-c.Invoke)
 		}
 	}
-	stops := o.onsets(stopping, o.system.Name)
+	stops := o.onsets((*faultkind.Traits).EndsProcess, o.system.Name)
 	for i := range calls {
 		c := &calls[i]
 		if c.Ended != guard.UnderWay {
@@ -58,11 +53,11 @@ func (o observed) longestWait(calls []ask.Entry) (longest sim.Time) {
 	return max(longest, slowestEnded)
 }
 
-// onsets returns when faults of some kinds struck a machine of a system, in order.
-func (o observed) onsets(faults []string, system string) (times []sim.Time) {
+// onsets returns when faults with a trait struck a machine of a system, in order.
+func (o observed) onsets(has func(*faultkind.Traits) bool, system string) (times []sim.Time) {
 	var hosts map[nodes.ID]bool
 	for _, p := range o.Episodes {
-		if p.As == nil || !slices.Contains(faults, p.As.Kind.Name) {
+		if p.As == nil || !has(&p.As.Kind.Traits) {
 			continue
 		}
 		if hosts == nil {

@@ -120,6 +120,11 @@ type faultTotals struct {
 	longest, shortest sim.Time // shortest counts only faults that have ended
 }
 
+// isAmong tells whether a condition that lists some faults means a kind.
+func isAmong(kind *experiments.FaultKind, names []string) bool {
+	return slices.Contains(names, kind.Name) || slices.Contains(names, kind.Traits.Like)
+}
+
 // struck looks at the faults of an argument such as crash|kill:broker. A fault of a host counts for its guests.
 func (o observed) struck(argument string) faultTotals {
 	if len(o.Episodes) == 0 {
@@ -128,7 +133,7 @@ func (o observed) struck(argument string) faultTotals {
 	faults, role, _ := strings.Cut(argument, ":")
 	own, until, b := o.hosts(o.system.Name, role), make(map[nodes.ID]sim.Time), faultTotals{shortest: sim.Never}
 	for _, p := range o.Episodes {
-		if p.As == nil || !slices.Contains(strings.Split(faults, "|"), p.As.Kind.Name) || role == "leader" && !p.Leader {
+		if p.As == nil || !isAmong(p.As.Kind, strings.Split(faults, "|")) || role == "leader" && !p.Leader {
 			continue
 		}
 		for _, id := range slices.Concat(p.Targets...) {

@@ -171,6 +171,21 @@ products: {x: {title: X, kind: raft, settings: {n: {default: 2, min: 1}}, differ
 	}
 }
 
+func TestAConditionHoldsForAFaultThatIsLikeTheNamedOne(t *testing.T) {
+	text := scenario("{kind: x, replicas: 3}") + `
+faults: {a: {abort: db.1, at: 1s, for: 1s}}
+products: {x: {title: X, kind: raft, differences: [{when: "hit(kill) = 1 and hit(abort) = 1", text: "It dumps core."}]}}`
+	for like, want := range map[string]int{"kill": 1, "crash": 0, "": 0} {
+		registry := systems.Builtin()
+		abort := *registry.Fault("kill")
+		abort.Name, abort.Traits.Like = "abort", like
+		registry.Faults = append(registry.Faults, &abort)
+		if met := product.Met(scenariotest.Observe(t, registry, text)); len(met) != want {
+			t.Errorf("like %q: got %q", like, met)
+		}
+	}
+}
+
 func TestReadsAtASynchronousStandby(t *testing.T) {
 	text := scenario("{kind: postgres, replicas: 2, settings: {synchronous_mode: on}}")
 	for changes, want := range map[string]int{

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/faultkind"
 )
 
 // This file has the analytical formulas for each kind of system. A subject is one measure of one
@@ -24,12 +25,12 @@ const up = "FAULT.life / (FAULT.life + FAULT.repair)"
 
 // isCrashAvailability tells whether the measure is the availability of machines that fail and are repaired.
 func (s subject) isCrashAvailability() bool {
-	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.failsAndRepairs("crash")
+	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.traits.IsPlainCrash() && s.failsAndRepairs()
 }
 
-// failsAndRepairs tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
-func (s subject) failsAndRepairs(kind string) bool {
-	alternates := s.hasFault(kind) && s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil
+// failsAndRepairs tells whether the measure is of a whole run in which the fault alternates with its repair.
+func (s subject) failsAndRepairs() bool {
+	alternates := s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil
 	return s.Args["when"] == "" && alternates
 }
 
@@ -38,7 +39,7 @@ func (s subject) failsAndRepairs(kind string) bool {
 func ofRegister(s subject) form {
 	places := s.System(s.system).Options.Places() // where its machines are
 	n := places.Machines()
-	onePartition := s.hasFault("partition") && s.fault.Lasts && s.fault.Every == nil && !s.fault.Target.Each && !s.fault.Target.Rolling
+	onePartition := s.traits.Links == faultkind.Split && s.fault.Lasts && s.fault.Every == nil && !s.fault.Target.Each && !s.fault.Target.Rolling
 	fixedRatePerSite := s.load.Pinned && s.load.Open != nil // Pinned: clients call only machines at their own site
 	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
 	onlyQuorumMatters := n == 1 || places.Coordinators != nil // Coordinators: separate machines that serve the clients
@@ -142,8 +143,8 @@ func ofPrimary(s subject) form {
 	if writer >= 0 && lags {
 		behind = fmt.Sprintf("load.%[1]s.open * (1 - load.%[1]s.reads) * SYSTEM.lag", s.Loads[writer].Name)
 	}
-	byChecks := s.setting("route.by").Text == "checks" && s.hasFault("crash") // health checks update the DNS record
-	lagsAndCrashes := behind != "" && s.hasFault("crash")
+	byChecks := s.setting("route.by").Text == "checks" && s.traits.IsPlainCrash() // health checks update the DNS record
+	lagsAndCrashes := behind != "" && s.traits.IsPlainCrash()
 	lagsWithoutFaults := behind != "" && len(s.Faults) == 0
 	switch name := s.Measure.Name; {
 	case name == "lost" && lagsAndCrashes:
@@ -291,7 +292,7 @@ func ofArray(s subject) form {
 		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)" // seek, half a rotation at 7,200 rpm, transfer
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
-	disksFail := s.failsAndRepairs("fail") // the fault that breaks a disk
+	disksFail := s.traits.Disk == faultkind.DiskFailed && s.failsAndRepairs()
 	oneHardDisk := s.setting("disk").Text == "hdd" && s.setting("disks").Text == "1"
 	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0 // keys: random access, not sequential
 	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")

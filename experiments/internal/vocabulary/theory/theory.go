@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/sim/words"
 )
 
@@ -25,6 +26,7 @@ type subject struct {
 	system string
 	load   experiments.Load  // that the measure names, or else the first that calls the system
 	fault  experiments.Fault // the first partition, crash or disk failure
+	traits faultkind.Traits  // of that fault; zero without one
 }
 
 // setting returns the node at a dotted path below the system, or an empty one.
@@ -37,9 +39,6 @@ func (s subject) setting(path string) *document.Node {
 }
 
 func (s subject) hasSetting(path string) bool { return s.setting(path).Kind != document.Null }
-
-// hasFault reports whether s.fault is of the given kind.
-func (s subject) hasFault(kind string) bool { return s.fault.Kind != nil && s.fault.Kind.Name == kind }
 
 // isBeyondTheory tells whether a rate follows a curve, or a call is hedged or falls back on another
 // system. No formula here allows for that.
@@ -146,10 +145,11 @@ func tolerance(m experiments.Expression) string {
 func newSubject(s *experiments.Scenario, m experiments.Expression, system string) (about subject, ok bool) {
 	about = subject{Scenario: s, Expression: m, system: system}
 	stops := func(f experiments.Fault) bool {
-		return slices.Contains([]string{"partition", "crash", "fail"}, f.Kind.Name) // fail breaks a disk
+		t := &f.Kind.Traits
+		return t.Links == faultkind.Split || t.IsPlainCrash() || t.Disk == faultkind.DiskFailed
 	}
 	if i := slices.IndexFunc(s.Faults, stops); i >= 0 {
-		about.fault = s.Faults[i]
+		about.fault, about.traits = s.Faults[i], s.Faults[i].Kind.Traits
 	}
 	// Measures name their system or workload in one of these arguments. Of a list a+b, the first counts.
 	named, _, _ := strings.Cut(cmp.Or(m.Args["system"], m.Args["caller"], m.Args["load"], m.Args["of"], system), "+")

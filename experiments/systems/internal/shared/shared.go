@@ -2,7 +2,6 @@ package shared
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"nines/experiments"
@@ -19,11 +18,6 @@ func Mean(d dist.Distribution) time.Duration {
 		return 0
 	}
 	return time.Duration(dist.Saturate(d.Mean()))
-}
-
-// Damages tells whether a fault may spoil bytes on a disk, and nobody knows.
-func Damages(k *experiments.FaultKind) bool {
-	return slices.Contains([]string{"rot", "latent-error", "lying-sync", "lost-writes", "misdirected-writes"}, k.Name)
 }
 
 // LastChange returns when a fault last began or ended.
