@@ -171,8 +171,9 @@ func subjectOf(file *experiments.File, path string) string {
 	couldBeMeant := func(f experiments.Fault) bool { return f.Name != name && (f.Life != nil || f.Mend != nil) }
 	if !slices.ContainsFunc(s.Faults, couldBeMeant) {
 		subjects["repair"] = "a repair takes"
-		crash := s.Resolved.Get("faults").Get(name).Get("crash")
-		if crash != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return crash.Text == "each("+p.Name+")" }) {
+		f := s.Fault(name)
+		isCrash := f != nil && f.Kind.Traits.IsPlainCrash()
+		if isCrash && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return f.Target.String() == "each("+p.Name+")" }) {
 			subjects["life"] = machineMTTF
 		}
 	}

@@ -200,7 +200,7 @@ func (v yearView) causes(s *experiments.Scenario) string {
 // may say little. Anything but a plain crash falls back to cause.
 func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
 	f := s.Fault(m.Cause.Fault)
-	isCrash := f != nil && f.Kind.Name == "crash" && !f.Periodic() && isOneFault(m)
+	isCrash := f != nil && f.Kind.Traits.IsPlainCrash() && !f.Periodic() && isOneFault(m)
 	if !isCrash {
 		return v.cause(m)
 	}
