@@ -46,6 +46,8 @@ func TestEveryFaultDescribesItself(t *testing.T) {
 			t.Errorf("%s has no story", kind.Name)
 		case traits.StopsProcess() && !kind.Downs:
 			t.Errorf("%s stops a process, but does not set Downs", kind.Name)
+		case (kind.Downs && kind.Machinewide) != (traits.Process == faultkind.Crashed):
+			t.Errorf("%s: year takes a fault for a crash if it sets Downs and Machinewide, and its traits must agree", kind.Name)
 		case traits.Links != 0 && !kind.Groups:
 			t.Errorf("%s hits links, but does not set Groups", kind.Name)
 		case traits.Disk == faultkind.DiskFailed && !isRepaired:
