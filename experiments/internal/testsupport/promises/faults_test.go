@@ -108,7 +108,7 @@ func TestNoCodeKnowsAFaultByItsName(t *testing.T) {
 				continue
 			}
 			if _, isExempt := isUsed[naming{name, word}]; !isExempt {
-				t.Errorf("%s knows the fault %q by its name: ask for one of FaultKind.Traits instead", name, word)
+				t.Errorf("%s knows the fault %q by its name: ask for one of FaultKind.Traits, or list another meaning of the word in mayNameFaults", name, word)
 			}
 			isUsed[naming{name, word}] = true
 		}
