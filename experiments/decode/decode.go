@@ -116,9 +116,7 @@ func (d *decoder) withSettings(tree *document.Node, settings []string) *document
 // withoutExtensions leaves out the parts whose key begins with x-. As in a Compose file,
 // they only hold anchors.
 func withoutExtensions(tree *document.Node) *document.Node {
-	kept := *tree
-	kept.Entries = slices.DeleteFunc(slices.Clone(tree.Entries), func(e document.Entry) bool { return strings.HasPrefix(e.Key.Text, "x-") })
-	return &kept
+	return keeping(tree, func(key string) bool { return !strings.HasPrefix(key, "x-") })
 }
 
 // decoder turns a tree into scenarios and collects what is wrong with it.

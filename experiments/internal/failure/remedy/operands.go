@@ -49,18 +49,6 @@ func (s *subject) holds(condition string) bool {
 
 func (s *subject) fill(text string) string { return product.Fill(text, s.compute) }
 
-// filled is fill for all texts of a tree.
-func (s *subject) filled(n *document.Node) *document.Node {
-	made := &document.Node{Kind: n.Kind, Text: s.fill(n.Text)}
-	for _, item := range n.Items {
-		made.Items = append(made.Items, s.filled(item))
-	}
-	for _, e := range n.Entries {
-		made.Entries = append(made.Entries, document.NewEntry(e.Key.Text, s.filled(e.Value)))
-	}
-	return made
-}
-
 // operand returns the value of a word. docs/extending/kinds.md lists the words.
 func (s *subject) operand(token string) string {
 	if key, ok := strings.CutPrefix(token, "key("); ok {

@@ -146,7 +146,7 @@ func (e entry) overlay(s *subject) (overlay []document.Entry) {
 	path := strings.Join(slices.Concat([]string{"systems", s.system.Name}, s.path), ".")
 	for _, c := range e.cases {
 		if c.keys != nil && s.holds(c.when) {
-			overlay = append(overlay, document.NewEntry(path, s.keepingShortForms(s.filled(c.keys))))
+			overlay = append(overlay, document.NewEntry(path, s.keepingShortForms(yamledit.MapTexts(c.keys, s.fill))))
 		}
 	}
 	return overlay

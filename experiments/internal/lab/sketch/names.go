@@ -33,7 +33,7 @@ func (r renaming) fault(f *document.Node) *document.Node {
 		if key == "if" || key == "repair" { // these have words of their own
 			return key, value
 		}
-		return key, mapTexts(value, r.selector)
+		return key, yamledit.MapTexts(value, r.selector)
 	})
 }
 
@@ -52,7 +52,7 @@ func (r renaming) part(n *document.Node) *document.Node {
 		switch {
 		case key == "settings":
 		case value.Kind != document.Map && (slices.Contains(references, key) || key == "reads" && text(n.Get("kind")) == "mapreduce"):
-			value = mapTexts(value, r.selector)
+			value = yamledit.MapTexts(value, r.selector)
 		case slices.Contains(callKeys, key) || key == "pools":
 			value = r.entries(value, r.part)
 		default:
@@ -84,7 +84,7 @@ func (r renaming) sections(tree *document.Node) *document.Node {
 		case "faults":
 			value = r.entries(value, r.fault)
 		case "measure", "expect", "conclusion", "figures":
-			value = mapTexts(value, r.measure)
+			value = yamledit.MapTexts(value, r.measure)
 		case "study", "challenge", "tour":
 			value = r.paths(value)
 		case "labels":
@@ -107,15 +107,15 @@ func (r renaming) paths(n *document.Node) *document.Node {
 		switch steps := strings.Split(key, "."); {
 		case len(steps) > 1:
 			if steps[1] = r.name(steps[1]); steps[0] == "faults" {
-				value = mapTexts(value, r.selector)
+				value = yamledit.MapTexts(value, r.selector)
 			}
 			return dotted(steps), value
 		case key == "primary" || key == "goal":
-			return key, mapTexts(value, r.measure)
+			return key, yamledit.MapTexts(value, r.measure)
 		case key == "follow":
-			return key, with(value, mapTexts(value.Get("load"), r.name), "load")
+			return key, with(value, yamledit.MapTexts(value.Get("load"), r.name), "load")
 		case key == "point" || key == "open":
-			return key, mapTexts(value, r.selector)
+			return key, yamledit.MapTexts(value, r.selector)
 		}
 		return key, r.paths(value)
 	})

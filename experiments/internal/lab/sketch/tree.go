@@ -68,23 +68,6 @@ func mapEntries(n *document.Node, change func(key string, value *document.Node) 
 	return changed
 }
 
-// mapTexts returns a tree whose texts are changed.
-func mapTexts(n *document.Node, change func(string) string) *document.Node {
-	switch {
-	case n == nil:
-		return nil
-	case n.Kind == document.Text:
-		return document.NewText(change(n.Text))
-	case n.Kind == document.List:
-		list := document.NewList()
-		for _, item := range n.Items {
-			list.Items = append(list.Items, mapTexts(item, change))
-		}
-		return list
-	}
-	return mapEntries(n, func(key string, value *document.Node) (string, *document.Node) { return key, mapTexts(value, change) })
-}
-
 // same tells whether two trees say the same. From some depth on the order of keys counts too: the
 // calls of a service are made in their order, and the first site of a store has its primary.
 func same(a, b *document.Node, orderedFrom int) bool {

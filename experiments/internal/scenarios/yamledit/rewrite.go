@@ -84,6 +84,24 @@ func Spelled(n *document.Node) string {
 	return n.String()
 }
 
+// MapTexts returns a copy of a tree, without positions, in which each text is changed. Keys stay. It is nil for nil.
+func MapTexts(n *document.Node, change func(string) string) *document.Node {
+	if n == nil {
+		return nil
+	}
+	if n.Kind == document.Text {
+		return document.NewText(change(n.Text))
+	}
+	copied := &document.Node{Kind: n.Kind, Text: n.Text}
+	for _, item := range n.Items {
+		copied.Items = append(copied.Items, MapTexts(item, change))
+	}
+	for _, e := range n.Entries {
+		copied.Entries = append(copied.Entries, document.NewEntry(e.Key.Text, MapTexts(e.Value, change)))
+	}
+	return copied
+}
+
 // With returns a tree in which some keys lead to a value; nil removes the last of them. Maps on
 // the way are made where there are none. A new key comes last, but before the key files,
 // because recorded files must end a document.
