@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/scenarios/trees"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/vocabulary/product"
 )
@@ -19,11 +20,7 @@ var files embed.FS
 
 func embedded(name string) (text string, tree *document.Node) {
 	raw, _ := files.ReadFile(name + ".yaml")
-	doc, err := document.Parse(name, raw)
-	if err != nil {
-		panic(err) // it is a part of the program
-	}
-	return string(raw), doc.Root
+	return string(raw), trees.Must(name, raw)
 }
 
 // Template is a design to begin with.
@@ -86,5 +83,5 @@ func (f *file) beginning(item string, zones int) (names []string, entries []docu
 		names = append(names, name.Text)
 	}
 	size, _ = strconv.Atoi(cmp.Or(text(own.Get("size")), strconv.Itoa(max(2, min(zones, 3)))))
-	return names, yamledit.Entries(own.Get("keys")), size
+	return names, slices.Clone(yamledit.Entries(own.Get("keys"))), size // all designs share the listing
 }

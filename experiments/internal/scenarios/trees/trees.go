@@ -25,3 +25,12 @@ func Shipped(name string, raw []byte) (*document.Node, error) {
 	roots.Store(key, doc.Root)
 	return doc.Root, nil
 }
+
+// Must is Shipped for a file that is a part of the program, and so must be valid.
+func Must(name string, raw []byte) *document.Node {
+	root, err := Shipped(name, raw)
+	if err != nil {
+		panic(err)
+	}
+	return root
+}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/trees"
 	"nines/experiments/param"
 )
 
@@ -33,7 +33,7 @@ type MainKey struct{ Name, Default, Meaning string }
 // Written returns an error if no introduction fits the kind. A program's own kind
 // may have the name of one of ours.
 func Written(s *experiments.System) (Introduction, error) {
-	entry := embedded("introductions.yaml", introductions).Get(s.Kind)
+	entry := trees.Must("introductions.yaml", introductions).Get(s.Kind)
 	if entry == nil {
 		return Introduction{}, fmt.Errorf("experiments/internal/vocabulary/intro/introductions.yaml lacks %s: add its main keys and an example", s.Kind)
 	}
@@ -100,13 +100,4 @@ func Gist(k param.Param) string {
 // plainScenario returns the smallest scenario that sends requests to a system, given as a YAML map.
 func plainScenario(system string) string {
 	return "systems: {mine: " + system + "}\nload: {users: {calls: mine, open: 10/s}}\nmeasure: {to: 30s}"
-}
-
-// embedded parses a file that is part of the program, and so must be valid.
-func embedded(name string, raw []byte) *document.Node {
-	parsed, err := document.Parse(name, raw)
-	if err != nil {
-		panic(err)
-	}
-	return parsed.Root
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"nines/experiments/internal/scenarios/trees"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -24,7 +25,7 @@ func TestFailoverTimes(t *testing.T) {
 			continue
 		}
 		t.Run(p.Name, func(t *testing.T) {
-			leader := embedded(p.Name, []byte(in.Example)).Get("faults").Get("outage").Get("crash").Text
+			leader := trees.Must(p.Name, []byte(in.Example)).Get("faults").Get("outage").Get("crash").Text
 			for fault, want := range map[string]Seconds{"kill": in.Failover.Kill, "crash": in.Failover.Crash} {
 				within := fmt.Sprintf("downtime(users) >= %ds; downtime(users) <= %ds", max(want.Min-deadline, 0), want.Max)
 				for _, at := range []string{"20s", "23.3s", "26.7s"} {

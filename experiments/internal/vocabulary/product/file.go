@@ -72,13 +72,7 @@ func (f File) Read(key string, read func(*document.Reader, *document.Fields)) {
 	}
 }
 
-func (f File) parse(part string) *document.Node {
-	root, err := trees.Shipped(f.Name+".yaml", []byte(part))
-	if err != nil {
-		panic("product: " + err.Error())
-	}
-	return root
-}
+func (f File) parse(part string) *document.Node { return trees.Must(f.Name+".yaml", []byte(part)) }
 
 // Sections divides a YAML text into the given top-level keys and the rest. It works on lines,
 // which is far cheaper than parsing and keeps the comments, which cite the source of each value.
