@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
 	"regexp"
@@ -54,10 +55,7 @@ func rangeFlag(to *experiments.AxisView) flagValue {
 	return flagValue{"FROM,TO", "", func(text string) error {
 		ends := strings.Split(strings.Trim(text, "[]"), ",")
 		for i, end := range ends {
-			ends[i] = strings.TrimSpace(end)
-			if ends[i] == "" {
-				ends[i] = axes.Auto
-			}
+			ends[i] = cmp.Or(strings.TrimSpace(end), axes.Auto)
 		}
 		if len(ends) != 2 {
 			return errors.New("want two ends, such as 99%,99.999% or 10ms," + axes.Auto)

@@ -2,7 +2,6 @@ package decode
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -76,9 +75,7 @@ func (k *sketch) add(s *experiments.Scenario, e experiments.Expression, names *[
 	default:
 		s.AddMeasure(e)
 	}
-	if !slices.Contains(*names, name) {
-		*names = append(*names, name)
-	}
+	*names = words.Once(*names, name)
 	return nil
 }
 

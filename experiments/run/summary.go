@@ -234,10 +234,5 @@ func agree(m Metric, closed experiments.Closed) stats.Agreement {
 
 // metric returns the index of a measure by its text, or -1.
 func (v *Variant) metric(text string) int {
-	for i, m := range v.Scenario.Measures {
-		if m.Text == text {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(v.Scenario.Measures, func(m experiments.Expression) bool { return m.Text == text })
 }

@@ -140,9 +140,7 @@ func (d *draft) findSites() *document.Node {
 	var sites mapBuilder
 	spread := false
 	for _, s := range d.Systems {
-		for zone := range s.Zones {
-			d.zones = append(d.zones, zone)
-		}
+		d.zones = slices.AppendSeq(d.zones, maps.Keys(s.Zones))
 		if w := d.workloads[s]; w != nil {
 			d.zones, spread = append(d.zones, w.ZoneNames...), spread || w.Zones
 			if zone := w.Replication.ArbiterZone; zone != "" { // of MongoDB's vote-only members

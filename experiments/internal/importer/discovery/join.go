@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/manifests"
+	"nines/experiments/internal/importer/spans"
 )
 
 // This file combines files into descriptions. A description is a set of files that make up one deployment. Its Places
@@ -189,16 +190,6 @@ func (j joiner) weight(p piece) int {
 	return p.workloads
 }
 
-func trueFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return -1
-	}
-	return 1
-}
-
 func (p piece) size() (bytes int) {
 	for _, f := range p.Files {
 		bytes += len(f.Text)
@@ -251,3 +242,5 @@ func (p piece) mayAddTo(d *Description) bool {
 	isReplaced := p.stage > environments.Unmarked && (hasCounterpart || shared > 0 || p.copies(d))
 	return !isReplaced && shared < p.workloads
 }
+
+func trueFirst(a, b bool) int { return spans.CompareBool(b, a) }
