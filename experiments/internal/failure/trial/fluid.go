@@ -19,7 +19,7 @@ type fluid struct {
 	spared            float64 // share of these that are not held up while it is worked off, as those of a cold partition
 	capacity          float64 // jobs a second without a fault
 	within, retention float64 // seconds
-	forfeit           bool    // see traits.Retention
+	forfeit           bool    // see contract.Retention
 
 	hour, size    float64
 	late, expired float64 // requests
