@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"nines/experiments/figures"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/platform/untrusted"
-	"nines/experiments/internal/present"
 	"nines/plots"
 )
 
@@ -49,7 +49,7 @@ func drawAll(drawn []figures.Drawn, formats []figures.Format, style plots.Style)
 const answerBytesMax = 32 << 20
 
 // filesOf reads from a folder that may be a stranger's.
-func filesOf(dir string) present.Folder {
+func filesOf(dir string) answer.Folder {
 	return func(name string) ([]byte, error) {
 		folder, err := os.OpenRoot(dir)
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/figures"
-	"nines/experiments/internal/failure/spof"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/tidy"
@@ -26,42 +26,42 @@ const sweepYear = "sweep --year"
 // answerKind is a kind of folder that holds the answer of a command, and no runs.
 type answerKind struct {
 	file, command string // the file marks the folder
-	read          func(a *app, dir string) (present.Answer, error)
+	read          func(a *app, dir string) (answer.Answer, error)
 	advice        func(dir string) string // how to get more than the answer
 }
 
 // answerKinds are tried in order. A hunt may write into any folder, so what else is there comes first.
 var answerKinds = []answerKind{
 	{file: "manifest.json"}, {file: "plan.json"}, {file: results.ShardFile}, // these folders hold runs
-	{present.CurvesFile, sweepYear, func(_ *app, dir string) (present.Answer, error) { return present.ReadCurves(filesOf(dir)) },
+	{answer.CurvesFile, sweepYear, func(_ *app, dir string) (answer.Answer, error) { return answer.ReadCurves(filesOf(dir)) },
 		func(dir string) string {
 			return "to compare it, name another folder of sweep --year, or two of its variants: DIR:VARIANT\n" +
-				"to repeat it, with the seed and flags in its request.json:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
+				"to repeat it, with the seed and flags in its request.json:  " + commandLine("sweep", filepath.Join(dir, answer.ScenarioFile), "--year")
 		}},
-	{present.YearFile, "year", func(_ *app, dir string) (present.Answer, error) { return present.ReadYear(filesOf(dir)) },
+	{answer.YearFile, "year", func(_ *app, dir string) (answer.Answer, error) { return answer.ReadYear(filesOf(dir)) },
 		func(dir string) string {
-			return "to repeat it, with the same flags:  " + commandLine("year", filepath.Join(dir, present.ScenarioFile))
+			return "to repeat it, with the same flags:  " + commandLine("year", filepath.Join(dir, answer.ScenarioFile))
 		}},
-	{present.ReviewFile, "review", func(_ *app, dir string) (present.Answer, error) { return present.ReadReview(filesOf(dir)) },
+	{answer.ReviewFile, "review", func(_ *app, dir string) (answer.Answer, error) { return answer.ReadReview(filesOf(dir)) },
 		func(dir string) string {
-			return "to repeat it, with the same flags:  " + commandLine("review", filepath.Join(dir, present.ScenarioFile))
+			return "to repeat it, with the same flags:  " + commandLine("review", filepath.Join(dir, answer.ScenarioFile))
 		}},
-	{present.FindFile, "find", func(a *app, dir string) (present.Answer, error) { return present.ReadFind(filesOf(dir), a.registry) },
+	{answer.FindFile, "find", func(a *app, dir string) (answer.Answer, error) { return answer.ReadFind(filesOf(dir), a.registry) },
 		func(string) string { return "to repeat it, run the command at the top of its YAML file" }},
-	{present.MostFile, "find --most", func(_ *app, dir string) (present.Answer, error) { return present.ReadMost(filesOf(dir)) },
+	{answer.MostFile, "find --most", func(_ *app, dir string) (answer.Answer, error) { return answer.ReadMost(filesOf(dir)) },
 		func(string) string {
 			return "to repeat it, run the command at the top of best.yaml, if a value met the goal"
 		}},
-	{present.SpofFile, "spof", func(_ *app, dir string) (present.Answer, error) { return present.ReadSpof(filesOf(dir)) },
+	{answer.SpofFile, "spof", func(_ *app, dir string) (answer.Answer, error) { return answer.ReadSpof(filesOf(dir)) },
 		func(dir string) string {
-			return "to get a folder with the runs of one failure, use the command shown for it in " + filepath.Join(dir, present.PageFile)
+			return "to get a folder with the runs of one failure, use the command shown for it in " + filepath.Join(dir, answer.PageFile)
 		}},
-	{present.FoundFile, "hunt", (*app).readHunt, huntAdvice},
-	{present.HuntFile, "hunt", (*app).readHunt, huntAdvice},
+	{answer.FoundFile, "hunt", (*app).readHunt, huntAdvice},
+	{answer.HuntFile, "hunt", (*app).readHunt, huntAdvice},
 }
 
 func huntAdvice(dir string) string {
-	return "to get a folder with its run:  " + commandLine("run", filepath.Join(dir, present.FoundFile))
+	return "to get a folder with its run:  " + commandLine("run", filepath.Join(dir, answer.FoundFile))
 }
 
 // answerKindOf returns the kind of a folder. Its command is empty if the folder holds no answer.
@@ -84,27 +84,27 @@ func (k answerKind) noRuns(dir string) error {
 }
 
 // readAnswer reads a folder that is answered.
-func (a *app) readAnswer(dir string) (present.Answer, error) {
+func (a *app) readAnswer(dir string) (answer.Answer, error) {
 	kind := answerKindOf(dir)
 	if kind.command == "" {
 		return nil, misused("%s has changed while it was read", dir)
 	}
-	answer, err := kind.read(a, dir)
+	found, err := kind.read(a, dir)
 	if err != nil {
 		return nil, misused("%s: %w", dir, err)
 	}
-	a.printWarnings(answer.Warned()...)
-	return answer, nil
+	a.printWarnings(found.Warned()...)
+	return found, nil
 }
 
 // readHunt reads what a hunt has found, or runs it again if only the scenario was kept.
-func (a *app) readHunt(dir string) (present.Answer, error) {
-	w, err := present.ReadHunt(filesOf(dir))
+func (a *app) readHunt(dir string) (answer.Answer, error) {
+	w, err := answer.ReadHunt(filesOf(dir))
 	if err != nil {
 		return nil, err
 	}
-	name := filepath.Join(dir, present.FoundFile)
-	text, err := filesOf(dir)(present.FoundFile)
+	name := filepath.Join(dir, answer.FoundFile)
+	text, err := filesOf(dir)(answer.FoundFile)
 	if w != nil && w.Diagram != nil {
 		if strings.ReplaceAll(string(text), "\r\n", "\n") != w.Text {
 			a.say("%s was changed or removed after the hunt; this is what the hunt found", name)
@@ -122,8 +122,8 @@ func (a *app) readHunt(dir string) (present.Answer, error) {
 	if errors.Is(err, sim.ErrInterrupted) {
 		return nil, err
 	}
-	again := present.WitnessOf(text, file.Study.Seed, seen, err)
-	again.Record(recorded, seen)
+	again := answer.WitnessOf(text, file.Study.Seed, seen, err)
+	present.Record(again, recorded, seen)
 	if w != nil {
 		again.Stamp = w.Stamp
 	}
@@ -139,48 +139,38 @@ func (a *app) recordFound(file *experiments.File) (*trace.Trace, *experiments.Ob
 
 // explainAnswer prints the answer in a folder again.
 func (a *app) explainAnswer(dir string, c *choice) error {
-	if by := answered(dir); c.replication >= 0 || by != sweepYear && (c.point != 0 || c.variant != "" && !slices.Contains([]string{"year", "spof", "review"}, by)) {
-		return misused("%s holds the results of nines %s, which have no individual runs to choose from", dir, answered(dir))
-	}
-	answer, err := a.readAnswer(dir)
+	found, err := a.readAnswer(dir)
 	if err != nil {
 		return err
 	}
-	if y, ok := answer.(*present.AllYears); ok && c.variant != "" {
-		i := slices.IndexFunc(y.All(), func(one present.OneYear) bool { return one.Variant == c.variant })
-		if i < 0 {
-			return misused("%s has no variant %q", dir, c.variant)
-		}
-		y.Variants = y.All()[i : i+1]
-	}
-	if w, ok := answer.(*present.Weaknesses); ok && c.variant != "" {
-		i := slices.IndexFunc(w.All(), func(r *spof.Result) bool { return r.Variant == c.variant })
-		if i < 0 {
-			return misused("%s has no variant %q", dir, c.variant)
-		}
-		w.Take(w.All()[i : i+1])
-	}
-	p := newPage(a.out)
-	if r, ok := answer.(*present.Review); ok {
-		if c.variant != "" {
-			r = r.OfVariant(c.variant)
-		}
-		if r == nil {
-			return misused("%s has no variant %q", dir, c.variant)
-		}
-		answer, p = r, a.page()
-	}
-	if err := showing(dir, func() error {
-		if curves, ok := answer.(*present.Curves); ok {
-			return explainCurves(p, dir, curves, c)
-		}
-		answer.Tell(p)
-		return nil
+	var p *present.Page
+	if err := showing(dir, func() (err error) {
+		p, err = a.tellChosen(dir, found, c)
+		return err
 	}); err != nil {
 		return err
 	}
-	p.Line("\nmade by  %s\nthis is  nines %s\nfigure   %s", answer.Maker(), version(), commandLine("plot", dir))
+	p.Line("\nmade by  %s\nthis is  nines %s\nfigure   %s", found.Maker(), version(), commandLine("plot", dir))
 	return p.Print()
+}
+
+// tellChosen begins the text of an answer, or of the variant or configuration that was chosen.
+func (a *app) tellChosen(dir string, found answer.Answer, c *choice) (*present.Page, error) {
+	curves, hasPoints := found.(*answer.Curves)
+	several, hasVariants := found.(answer.OfVariants)
+	switch {
+	case c.replication >= 0, c.point != 0 && !hasPoints, c.variant != "" && !hasVariants:
+		return nil, misused("%s holds the results of nines %s, which have no individual runs to choose from", dir, answered(dir))
+	case hasPoints:
+		return a.explainCurves(dir, curves, c)
+	case c.variant == "":
+		return a.told(found), nil
+	}
+	only := several.Only(c.variant)
+	if only == nil {
+		return nil, misused("%s has no variant %q", dir, c.variant)
+	}
+	return a.told(only), nil
 }
 
 // showing blames a folder for values that cannot be shown. Figures panic on them, such as
@@ -196,7 +186,7 @@ func showing(dir string, show func() error) (err error) {
 
 // plotAnswer draws the figure of the answer in a folder, and prints the names of its files.
 func (a *app) plotAnswer(dir string, f *plotFlags) error {
-	answer, err := a.readAnswer(dir)
+	found, err := a.readAnswer(dir)
 	if err != nil {
 		return err
 	}
@@ -206,10 +196,10 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 	}
 	var files []keptFile
 	if err := showing(dir, func() (err error) {
-		if curves, ok := answer.(*present.Curves); ok {
+		if curves, ok := found.(*answer.Curves); ok {
 			files, err = a.plotCurves(dir, curves, f, within)
 		} else {
-			files, err = a.plotOnly(dir, answer.Figure(), f, within)
+			files, err = a.plotOnly(dir, present.Figure(found), f, within)
 		}
 		return err
 	}); err != nil {
@@ -236,9 +226,9 @@ func (a *app) plotOnly(dir string, only figures.Drawn, f *plotFlags, within stri
 }
 
 // plotCurves draws the figures of sweep --year.
-func (a *app) plotCurves(dir string, curves *present.Curves, f *plotFlags, within string) ([]keptFile, error) {
+func (a *app) plotCurves(dir string, curves *answer.Curves, f *plotFlags, within string) ([]keptFile, error) {
 	src := present.Source{File: a.storedScenario(dir, curves.Scenario), Language: a.language}
-	drawn, missing := curves.Figures(src, f.figure.asked)
+	drawn, missing := present.CurveFigures(curves, src, f.figure.asked)
 	if n := f.figure.number; n > int64(len(drawn)) {
 		return nil, misused("--figure %d: %s has %s", n, dir, words.Count(len(drawn), "figure"))
 	} else if n > 0 {
@@ -250,7 +240,7 @@ func (a *app) plotCurves(dir string, curves *present.Curves, f *plotFlags, withi
 	}
 	files, err := f.draw(drawn, within)
 	if _, lacks := filesOf(dir)(tidy.File); lacks != nil && src.File != nil && f.wantsPoints() {
-		files = append(files, keptFile{tidy.File, curves.Table(src.File.Study.Axes)})
+		files = append(files, keptFile{tidy.File, present.PointsTable(curves, src.File.Study.Axes)})
 	}
 	return files, err
 }

@@ -3,15 +3,19 @@ package cli_test
 import (
 	"bytes"
 	"encoding/csv"
+	"encoding/json"
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"nines/experiments"
 	"nines/experiments/cli"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/systems"
@@ -101,11 +105,62 @@ func TestFrozenAnswers(t *testing.T) {
 				registry.Measures = systems.Builtin().Measures
 				want = regexp.MustCompile(`The largest risk of .*`).ReplaceAllString(want, "")
 			}
-			if got := opened(t, registry, "explain", dir); len(shownIn(want)) == 0 || !slices.Equal(shownIn(got), shownIn(want)) {
-				t.Errorf("explain says\n%s\nand the release said\n%s", got, want)
+			got := opened(t, registry, "explain", dir)
+			isSame := slices.Equal(shownIn(got), shownIn(want))
+			var lacking []string
+			if !isSame && slices.Contains(reworded, command) {
+				lacking = lackingIn(got+ofEachVariant(t, dir, stored), want)
+				isSame = lacking == nil
+			}
+			if len(shownIn(want)) == 0 || !isSame {
+				t.Errorf("explain lacks %v, and says\n%s\nand the release said\n%s", lacking, got, want)
 			}
 		})
 	}
+}
+
+// reworded are the answers whose sentences have another order than in some release, and other digits.
+var reworded = []string{"year", "review", "spof", "most"}
+
+// ofEachVariant returns what explain says of each variant of a folder, if it has several.
+func ofEachVariant(t *testing.T, dir string, stored map[string][]byte) (text string) {
+	var several struct{ Variants []struct{ Variant string } }
+	if raw := slices.Concat(stored["year.json"], stored["review.json"], stored["spof.json"]); raw != nil {
+		if err := json.Unmarshal(raw, &several); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, v := range several.Variants {
+		text, _, _ = strings.Cut(text+opened(t, new(experiments.Registry), "explain", dir, "--variant", v.Variant), "\nmade by")
+	}
+	return text
+}
+
+// lackingIn returns the numbers and verdicts that a release printed, and that a text does not have. Two numbers
+// agree if they can be roundings of the same one.
+func lackingIn(text, released string) (lacking []string) {
+	text = strings.NewReplacer("meets", "met", "misses", "missed", "\nfigure ", "\n", "\nmade by ", "\n").Replace(text)
+	for _, old := range shownIn(released) {
+		agrees := func(now string) bool {
+			a, aHalf, aOK := printedNumber(old)
+			b, bHalf, bOK := printedNumber(now)
+			return strings.EqualFold(old, now) || aOK && bOK && math.Abs(a-b) <= max(aHalf, bHalf)
+		}
+		if !slices.ContainsFunc(shownIn(text), agrees) {
+			lacking = append(lacking, old)
+		}
+	}
+	return lacking
+}
+
+// printedNumber returns the value of a number, and half a unit of its last digit.
+func printedNumber(text string) (value, half float64, ok bool) {
+	text = strings.NewReplacer(",", "", "%", "").Replace(text)
+	value, err := strconv.ParseFloat(text, 64)
+	mantissa, exponent, _ := strings.Cut(text, "e")
+	_, decimals, _ := strings.Cut(mantissa, ".")
+	power, _ := strconv.Atoi(exponent) // 0 without one
+	return value, math.Pow10(power-len(decimals)) / 2, err == nil
 }
 
 // rewordedHunt maps the phrases that hunt printed up to 1.0.0 to today's.
@@ -164,17 +219,17 @@ func TestInterruptedAnswers(t *testing.T) {
 	}
 }
 
-func interruptedDocument(t *testing.T, command string, folder present.Folder) []byte {
+func interruptedDocument(t *testing.T, command string, folder answer.Folder) []byte {
 	if command == "find" {
-		s, err := present.ReadFind(folder, systems.Builtin())
+		s, err := answer.ReadFind(folder, systems.Builtin())
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.Format = present.Format
+		s.Format = answer.Format
 		s.Interrupt()
-		return report.Encode(s.Document())
+		return report.Encode(s.Document(present.MeasureLabel))
 	}
-	y, err := present.ReadYear(folder)
+	y, err := answer.ReadYear(folder)
 	if err != nil {
 		t.Fatal(err)
 	}

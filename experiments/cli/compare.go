@@ -7,6 +7,7 @@ import (
 	"nines/experiments/compare"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
 	"nines/experiments/results"
@@ -77,7 +78,7 @@ func splitSide(name string) (dir, point string) {
 
 // asStored returns a point such as "a, faults.cut.duration=2s" in the words of a results folder, which has no synonyms.
 func (a *app) asStored(dir, point string) string {
-	raw, _ := filesOf(dir)(present.ScenarioFile) // a damaged folder has been reported
+	raw, _ := filesOf(dir)(answer.ScenarioFile) // a damaged folder has been reported
 	doc, err := document.Parse("", raw)
 	terms := strings.Split(point, ", ")
 	for i, term := range terms {
@@ -106,11 +107,11 @@ func (a *app) compareCurves(names []string) error {
 			}
 			return misused("%s holds results of sweep --year, and %s does not: make both with sweep --year to compare them", names[1-i], name)
 		}
-		c, err := present.ReadCurves(filesOf(dir))
+		c, err := answer.ReadCurves(filesOf(dir))
 		if err != nil {
 			return misused("%s: %w", dir, err)
 		}
-		if sides[i], err = c.Side(name, a.asStored(dir, point)); err != nil {
+		if sides[i], err = present.SideOf(c, name, a.asStored(dir, point)); err != nil {
 			return misused("%w", err)
 		}
 		a.printWarnings(c.Warnings...)
@@ -127,7 +128,7 @@ func (a *app) compareCurves(names []string) error {
 		return a.document(comparison)
 	}
 	page := newPage(a.out)
-	comparison.Tell(page)
+	page.Tell(comparison.Document())
 	return page.Print()
 }
 

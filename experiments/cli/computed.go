@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/verdicts/computed"
@@ -70,7 +71,7 @@ func (c alternative) giveUp(spend bool) func(*year.Result) bool {
 	if c == "" || spend {
 		return nil
 	}
-	return present.LacksEstimate
+	return answer.LacksEstimate
 }
 
 // tell prints the command below an answer that lacks an estimate.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/answer"
 	"nines/experiments/scenariotest"
 	"nines/sim/golden"
 )
@@ -46,15 +46,15 @@ func TestCurveLessons(t *testing.T) {
 }
 
 // sweptLesson returns the points of a command by their variant and the mean of an axis.
-func sweptLesson(t *testing.T, command, axis string) (map[string]present.YearPoint, present.Folder) {
+func sweptLesson(t *testing.T, command, axis string) (map[string]answer.YearPoint, answer.Folder) {
 	d := newDesk(t)
 	d.enter(strings.Replace(command, "--year", "--year -o swept", 1))
 	folder := func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(d.dir, "swept", name)) }
-	c, err := present.ReadCurves(folder)
+	c, err := answer.ReadCurves(folder)
 	if err != nil {
 		t.Fatal(err)
 	}
-	at := make(map[string]present.YearPoint)
+	at := make(map[string]answer.YearPoint)
 	for _, p := range c.Points {
 		at[p.Variant+" "+captured(t, `\((.*)\)`, p.Coordinates[axis])] = p
 	}
@@ -62,7 +62,7 @@ func sweptLesson(t *testing.T, command, axis string) (map[string]present.YearPoi
 }
 
 // isAbout allows for a tenth, or for the rounding to a whole minute.
-func isAbout(t *testing.T, p present.YearPoint, minutes float64) {
+func isAbout(t *testing.T, p answer.YearPoint, minutes float64) {
 	t.Helper()
 	if off := max(minutes/10, 0.5); p.BadMinutes.Value < minutes-off || p.BadMinutes.Value > minutes+off {
 		t.Errorf("%s at %v has %v bad minutes, and the lesson says about %v", p.Variant, p.Coordinates, p.BadMinutes, minutes)

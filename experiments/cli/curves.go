@@ -9,10 +9,9 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
-	"nines/experiments/internal/lab/inquiry"
-	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
@@ -24,7 +23,7 @@ import (
 )
 
 // estimates are the years of some points, by their index in the study. A group is stored in this form.
-type estimates map[int]present.YearPoint
+type estimates map[int]answer.YearPoint
 
 // add reads stored groups. Every point passes through here, so the answer cannot depend on who made it.
 func (e estimates) add(groups ...[]byte) error {
@@ -56,7 +55,7 @@ func (r *running) prepareYears() error {
 		return misused("no fault has a rate in this study, so yearly downtime cannot be estimated\n" +
 			"give a fault the keys life (MTTF) and repair (MTTR), or every (period) and for (duration): {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor add --assume-rates, or sweep without --year")
 	}
-	r.printRemarks(file, present.RemarksWithoutWindow(file))
+	r.printRemarks(file, answer.RemarksWithoutWindow(file))
 	if !*r.seeded {
 		r.seed = file.Study.Seed
 	}
@@ -181,7 +180,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 	for _, i := range g.Points {
 		scenarios = append(scenarios, r.plan.Points[i].Scenario)
 	}
-	o, skipped := inquiry.Expected(o, scenarios[0])
+	o, skipped := answer.Expected(o, scenarios[0])
 	years, err := year.Sweep(scenarios, o, r.years.spend)
 	shares := make([][]year.Share, len(years))
 	if i := slices.IndexFunc(years, func(y year.Point) bool { return y.Study != nil }); i >= 0 && err == nil {
@@ -192,7 +191,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 	some := estimates{}
 	for k, y := range years {
 		point := r.plan.Points[g.Points[k]]
-		one := present.YearPoint{Coordinates: report.NewCoordinates(point.Coordinates), Imprecise: y.Imprecise}
+		one := answer.YearPoint{Coordinates: report.NewCoordinates(point.Coordinates), Imprecise: y.Imprecise}
 		if short, ok := errors.AsType[*year.Shortfall](y.Refused); ok {
 			y.Refused = &year.Shortfall{Needs: dist.Saturate(float64(short.Needs) / g.Share)}
 		}
@@ -205,7 +204,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 			continue
 		} else if o.Interrupted() {
 			one.Result = y.Study.Result(stats.Confidence)
-		} else if one.OneYear = inquiry.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
+		} else if one.OneYear = answer.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
 			middle := judge.RangesAtMiddle(point.Scenario)
 			one.Remarks, one.Caveats = append(one.Remarks, middle.Strings()...), one.Caveats.With(middle...)
 		}

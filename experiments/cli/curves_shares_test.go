@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/answer"
 	"nines/experiments/scenariotest"
 	"nines/experiments/year"
 )
@@ -18,7 +18,7 @@ func TestCapYear(t *testing.T) {
 	}
 	d := newDesk(t)
 	d.enter("nines sweep cap-year --year -o swept")
-	c, err := present.ReadCurves(func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(d.dir, "swept", name)) })
+	c, err := answer.ReadCurves(func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(d.dir, "swept", name)) })
 	if err != nil || len(c.Points) != 8 {
 		t.Fatal(c, err)
 	}

@@ -118,14 +118,14 @@ func TestCurvesOpen(t *testing.T) {
 	page := textOf(t, "out/report.html")
 	for part, want := range map[string]int{
 		"The goal is 99.9%": 1, "worst of 2 configurations with this architecture": 2, `href="#variant-`: 4, `id="variant-`: 4,
-		"No estimate for dead": 2, "failure rates and load": 2, `class="verdict bad"`: 1, "<?xml": 0,
+		"No estimate: ": 1, "failure rates and load": 2, `class="verdict bad"`: 1, "<?xml": 0,
 	} {
 		if got := strings.Count(page, part); got != want {
 			t.Errorf("the page has %q %d times, want %d", part, got, want)
 		}
 	}
 	nines(cli.Met, "explain ./y", "axes of the study are ignored", "sweep --year")
-	nines(cli.Met, "explain ./out --point 1", "99.9% is missed", "times a year")
+	nines(cli.Met, "explain ./out --point 1", "misses its goal of 99.9%", "Times")
 	nines(cli.Met, "explain ./out --point 5", "more than 10 years")
 	nines(cli.Misused, "explain ./out --point 7", "6 configurations")
 	nines(cli.Misused, "explain ./out --variant twp", "did you mean two")

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/figures"
 	"nines/experiments/find"
 	"nines/experiments/formula"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/report"
@@ -89,29 +90,25 @@ func zoneFlag(to *float64) flagValue {
 	}}
 }
 
-// searchAnswer is the answer of find, with or without --most.
-type searchAnswer interface {
-	present.Answer
-	Headline() string
-}
-
 // finish keeps an answer with its record, and prints it, or asJSON. Unless the design that it
 // chose is nil, that is kept too, under a name.
-func (f *searching) finish(answer searchAnswer, record keptFile, asJSON []byte, name string, design, file *experiments.File) error {
+func (f *searching) finish(found answer.Answer, record keptFile, asJSON []byte, name string, design, file *experiments.File) error {
+	f.conclude(found)
 	files := []keptFile{record}
 	if design != nil {
-		head := yamledit.Comment("#", answer.Headline()+"\n"+f.command())
+		headline := present.Document(found, present.Source{}).Brief().Headline
+		head := yamledit.Comment("#", headline+"\n"+f.command())
 		files = []keptFile{{name, append([]byte(head), document.Print(design.Written)...)}, record}
 	}
-	figure, lost := f.folder.keep(answer.Figure(), files...)
+	figure, lost := f.folder.keep(present.Figure(found), files...)
 	if f.json && lost == nil {
 		_, lost = f.out.Write(asJSON)
 	}
 	if f.json {
 		return lost
 	}
-	page := newPage(f.out)
-	if answer.Tell(page); design != nil && cmp.Or(design.Renamed, file.Renamed) != "" {
+	page := f.told(found)
+	if design != nil && cmp.Or(design.Renamed, file.Renamed) != "" {
 		page.Line("%s", cmp.Or(design.Renamed, file.Renamed)) // what the answer calls the synonyms in the goals
 	}
 	if lost == nil {
@@ -148,19 +145,19 @@ func (f *searching) do(name string) error {
 	if err != nil {
 		return err
 	}
-	answer := present.Search{Stamp: stamp(file), Result: r, Scenario: file.Name, Seed: f.options.Seed, Cost: f.options.Cost, Zone: f.options.Zone}
+	found := &answer.Search{Stamp: stamp(file), Result: r, Scenario: file.Name, Seed: f.options.Seed, Cost: f.options.Cost, Zone: f.options.Zone}
 	if f.code == Interrupted {
-		answer.Interrupt()
+		found.Interrupt()
 	}
-	answer.Qualify(file)
-	out := answer.Document()
-	c, kept := present.Chosen(r)
-	record := keptFile{present.FindFile, report.Encode(out)}
+	found.Qualify(file)
+	out := found.Document(present.MeasureLabel)
+	c, kept := answer.Chosen(r)
+	record := keptFile{answer.FindFile, report.Encode(out)}
 	out.Results = f.folder.dir
-	return f.finish(&answer, record, report.Encode(out), kept, c.File, file)
+	return f.finish(found, record, report.Encode(out), kept, c.File, file)
 }
 
-// search runs with progress, and chooses the exit code.
+// search runs with progress.
 func (f *searching) search(file *experiments.File) (*find.Result, error) {
 	f.interrupt.beWaitedFor()
 	stop := f.catchInterrupts()
@@ -189,10 +186,6 @@ func (f *searching) search(file *experiments.File) (*find.Result, error) {
 		return nil, err
 	case !known:
 		return nil, misused("no design can be evaluated. With %s, %w", r.Candidates[0], r.Candidates[0].Err)
-	case r.Status == find.Missed:
-		f.code = Failed
-	case r.Status == find.Undecided:
-		f.code = Undecided
 	}
 	return r, nil
 }

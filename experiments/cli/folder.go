@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/answer"
 	"nines/plots"
 
 	"github.com/spf13/cobra"
@@ -43,8 +43,8 @@ func (f *answerFolder) keep(figure figures.Drawn, files ...keptFile) (path strin
 }
 
 // stamp is what this program records in an answer, of itself and of the files that it has read.
-func stamp(file *experiments.File) present.Stamp {
-	return present.Stamp{Format: present.Format, Tool: "nines " + version(), Warnings: file.DataWarnings}
+func stamp(file *experiments.File) answer.Stamp {
+	return answer.StampOf(file, "nines "+version())
 }
 
 // answerFlags adds the flags of a command that leaves an answerFolder.

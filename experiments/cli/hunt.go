@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
@@ -97,7 +98,7 @@ func (h *hunting) do() error {
 	if err := cmp.Or(needsMessages("hunt", file.Variants...), weighKept(file.Variants, true)); err != nil {
 		return err
 	}
-	path := filepath.Join(cmp.Or(h.into, newFolder(file, "hunt")), present.FoundFile)
+	path := filepath.Join(cmp.Or(h.into, newFolder(file, "hunt")), answer.FoundFile)
 	if _, err := os.Lstat(path); err == nil {
 		return misused("%s exists: remove it, or name another folder with -o", path)
 	}
@@ -109,9 +110,9 @@ func (h *hunting) do() error {
 	if err != nil {
 		return err
 	}
-	out := present.Hunted{Scenario: file.Name, Seed: report.Seed(h.seed), Coverage: result.Coverage}
+	out := answer.Hunted{Scenario: file.Name, Seed: report.Seed(h.seed), Coverage: result.Coverage}
 	var lost error
-	var witness *present.Witness
+	var witness *answer.Witness
 	if result.Found != nil {
 		witness = h.witness(file, result)
 		if lost = h.keep(filepath.Dir(path), witness); lost != nil {
@@ -123,28 +124,42 @@ func (h *hunting) do() error {
 		out.Undecided = result.Undecided()
 	}
 	out.Qualify(file)
-	page := newPage(h.out)
+	// The timeline is long, and explain prints it.
+	brief := &answer.Witness{Hunted: out}
+	if witness != nil {
+		brief.Text = witness.Text
+	}
+	h.conclude(brief)
 	switch {
 	case h.json && lost != nil:
 		return lost
 	case h.json:
 		return h.document(out)
-	case result.Found != nil:
-		page.Found(witness, path)
-	default:
-		page.Covered(&result.Coverage, out.RankedCaveats...)
+	}
+	page := h.told(brief)
+	if witness != nil && path != "" {
+		tellNextSteps(page, out.Found, path)
 	}
 	return cmp.Or(page.Print(), lost)
 }
 
+// tellNextSteps prints the commands that run, explain and draw a saved counterexample.
+func tellNextSteps(page *present.Page, found *answer.FoundWorld, path string) {
+	page.Line("\nrun it     %s", commandLine("run", path))
+	if found.Rule != "" {
+		page.Line("and then   %s", commandLine("explain", "results/latest"))
+	}
+	page.Line("draw it    %s", commandLine("plot", filepath.Dir(path)))
+}
+
 // witness runs the smallest scenario once more, for its story. If that fails or is interrupted, the
 // finding is kept without one. It names no folder, so that it is the same everywhere.
-func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *present.Witness) {
+func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *answer.Witness) {
 	f := result.Found
-	w = &present.Witness{Stamp: stamp(file), Text: string(f.YAML())}
-	w.Hunted = present.Hunted{Scenario: file.BaseName(), Seed: report.Seed(h.seed), Coverage: result.Coverage, Found: &present.FoundWorld{
+	w = &answer.Witness{Stamp: stamp(file), Text: string(f.YAML())}
+	w.Hunted = answer.Hunted{Scenario: file.BaseName(), Seed: report.Seed(h.seed), Coverage: result.Coverage, Found: &answer.FoundWorld{
 		World: report.Seed(f.World), Variant: f.Variant, Rule: f.Rule, Why: f.Why, Promised: f.Promised,
-		Faults: f.Faults, Operations: f.Operations, Seed: report.Seed(f.Seed), File: present.FoundFile,
+		Faults: f.Faults, Operations: f.Operations, Seed: report.Seed(f.Seed), File: answer.FoundFile,
 	}}
 	w.Qualify(file)
 	defer func() {
@@ -152,11 +167,11 @@ func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *prese
 			h.say("the counterexample is saved without its timeline: panic: %v", thrown)
 		}
 	}()
-	if small, err := decode.Tree(present.FoundFile, f.Tree, h.registry); err == nil && h.code != Interrupted {
+	if small, err := decode.Tree(answer.FoundFile, f.Tree, h.registry); err == nil && h.code != Interrupted {
 		if recorded, seen, err := h.recordFound(small); errors.Is(err, sim.ErrInterrupted) {
 			h.code = Interrupted
 		} else {
-			w.Record(recorded, seen)
+			present.Record(w, recorded, seen)
 		}
 	}
 	return w
@@ -164,16 +179,16 @@ func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *prese
 
 // keep writes a finding into a folder that may hold other things. It replaces the record of
 // an earlier hunt, whose scenario was removed to make room, but no other file of that name.
-func (h *hunting) keep(dir string, w *present.Witness) error {
-	files := []keptFile{{present.FoundFile, []byte(w.Text)}, {present.HuntFile, report.Encode(w)}}
-	record := filepath.Join(dir, present.HuntFile)
-	if earlier, _ := present.ReadHunt(filesOf(dir)); earlier != nil && !isThere(filepath.Join(dir, present.FoundFile)) {
+func (h *hunting) keep(dir string, w *answer.Witness) error {
+	files := []keptFile{{answer.FoundFile, []byte(w.Text)}, {answer.HuntFile, report.Encode(w)}}
+	record := filepath.Join(dir, answer.HuntFile)
+	if earlier, _ := answer.ReadHunt(filesOf(dir)); earlier != nil && !isThere(filepath.Join(dir, answer.FoundFile)) {
 		if err := keepAll(dir, files[:1]); err != nil {
 			return err
 		}
 		err := atomicfile.Replace(record, files[1].text, 0o666)
 		if err != nil {
-			_ = os.Remove(filepath.Join(dir, present.FoundFile)) // the earlier record is not about it
+			_ = os.Remove(filepath.Join(dir, answer.FoundFile)) // the earlier record is not about it
 		}
 		return err
 	} else if _, err := os.Lstat(record); err == nil {
@@ -183,7 +198,7 @@ func (h *hunting) keep(dir string, w *present.Witness) error {
 	return keepAll(dir, files)
 }
 
-// search hunts with progress, and chooses the exit code.
+// search hunts with progress.
 func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 	h.interrupt.beWaitedFor()
 	stop := h.catchInterrupts()
@@ -213,10 +228,6 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		if result.Found != nil {
 			h.say("interrupted: the scenario may be larger than it needs to be")
 		}
-	case result.Found != nil:
-		h.code = Failed
-	case result.Undecided() != "":
-		h.code = Undecided
 	}
 	return result, nil
 }

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/validate"
@@ -17,28 +17,26 @@ import (
 
 // answerSoFar prints the estimates of an interrupted sweep, beside the error that says how to go on.
 func (r *running) answerSoFar(all estimates, stopped error) error {
-	var points []present.YearPoint
+	var points []answer.YearPoint
 	for i := range r.plan.Points {
 		if p := all[i]; p.Result != nil {
 			p.Interrupt()
 			points = append(points, p)
 		}
 	}
-	known := &present.Curves{Points: points}
+	known := &answer.Curves{Points: points}
 	known.Qualify(r.plan.File)
 	switch {
 	case points == nil:
 		return stopped
 	case r.json:
 		return r.document(struct {
-			Error         *report.Failure     `json:"error"`
-			Points        []present.YearPoint `json:"points"`
-			RankedCaveats caveat.List         `json:"rankedCaveats,omitempty"`
+			Error         *report.Failure    `json:"error"`
+			Points        []answer.YearPoint `json:"points"`
+			RankedCaveats caveat.List        `json:"rankedCaveats,omitempty"`
 		}{report.NewFailure(Interrupted, stopped), points, known.RankedCaveats})
 	}
-	page := newPage(r.out)
-	page.PointsSoFar(known)
-	return errors.Join(stopped, page.Print())
+	return errors.Join(stopped, r.told(known).Print())
 }
 
 // rowsSoFar prints the rows that were judged before an interruption. It returns any other error as it is.

@@ -79,7 +79,7 @@ func TestLongCommandsStopAtAnyPoint(t *testing.T) {
 		{command: "replay kept -q -j 1", knows: "interrupted after"},
 		{command: "trace kept", knows: "interrupted"},
 		{command: "year risks.yaml --goal 90% --budget 200ms --format csv -q -j 1 -o out", knows: "a year"},
-		{command: "sweep risks.yaml --year --goal 90% --budget 200ms -q -j 1 -o out", knows: "minutes of downtime a year"},
+		{command: "sweep risks.yaml --year --goal 90% --budget 200ms -q -j 1 -o out", knows: "Downtime, min a year"},
 		{command: "find risks.yaml --goal 90% --budget 200ms --format csv -q -j 1 -o out", knows: "Interrupted"},
 		{command: "find web.yaml --goal 90% --budget 100ms --format csv -q -j 1 -o out", knows: "Interrupted"},
 		{command: "find web.yaml --most load.users.open --goal 90% --budget 200ms --format csv -q -j 1 -o out", knows: "may meet"},

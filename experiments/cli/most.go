@@ -1,14 +1,13 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
-	"slices"
 
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
@@ -62,21 +61,16 @@ func (f *searching) doMost(file *experiments.File) error {
 	if err != nil {
 		return err
 	}
-	out := &present.Capacity{Stamp: stamp(file), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
-	highest := out.Take(all)
+	out := &answer.Capacity{Stamp: stamp(file), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
+	highest := out.Take(all, present.MeasureLabel)
 	out.Label = f.labelOf(highest)
 	out.Qualify(file)
-	if slices.ContainsFunc(all, func(l *find.Limit) bool { return l.Status == find.Undecided }) {
-		f.code = cmp.Or(f.code, Undecided)
-	} else if highest.Status == find.Missed {
-		f.code = cmp.Or(f.code, Failed)
-	}
-	record := keptFile{present.MostFile, report.Encode(out)}
+	record := keptFile{answer.MostFile, report.Encode(out)}
 	var design *experiments.File
 	if out.Results = f.folder.dir; highest.Best != nil {
 		design = highest.Best.File
 	}
-	return f.finish(out, record, report.Encode(out), "best.yaml", design, file)
+	return f.finish(out, record, report.Encode(out), answer.BestFile, design, file)
 }
 
 // usersFault makes an error one of usage, unless it has a place in a scenario.
@@ -111,7 +105,7 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 			return nil, usersFault(err)
 		}
 		l, err := climb.Run()
-		known := slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 }) || l.Unmodelled()
+		known := answer.HasMeasured(l) || l.Unmodelled()
 		if known {
 			all = append(all, l)
 		}

@@ -7,8 +7,9 @@ import (
 	"strconv"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
-	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/internal/present"
 	"nines/sim"
 
@@ -53,7 +54,7 @@ and 3 if that is undecided.`,
 
 func (r *reviewing) do(name string) error {
 	if r.json && r.markdown {
-		return misused("--json and --markdown both print to standard output: choose one; the folder always has %s", present.ReviewFile)
+		return misused("--json and --markdown both print to standard output: choose one; the folder always has %s", answer.ReviewFile)
 	}
 	raw, err := r.read(name)
 	if err != nil {
@@ -77,23 +78,23 @@ func (r *reviewing) do(name string) error {
 	if err != nil {
 		return err
 	}
-	each, err := r.reviewAll(inquiry.Review{Registry: r.registry, File: file, Text: string(raw)}, variants)
+	each, err := r.reviewAll(answer.Reviewer{Registry: r.registry, File: file, Text: string(raw), Redesign: sketch.Redesign, Label: present.MeasureLabel}, variants)
 	if each == nil {
 		return err
 	}
 	return cmp.Or(err, r.answer(file, each))
 }
 
-// reviewAll divides the budget among the variants, and chooses the exit code. Verdicts are
-// returned even if a later step fails.
-func (r *reviewing) reviewAll(how inquiry.Review, variants []*experiments.Scenario) ([]*present.Review, error) {
+// reviewAll divides the budget among the variants. Verdicts are returned
+// even if a later step fails.
+func (r *reviewing) reviewAll(how answer.Reviewer, variants []*experiments.Scenario) ([]*answer.Review, error) {
 	r.interrupt.beWaitedFor()
 	stop := r.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
 	r.progress = r.newBudgetProgress()
 	defer r.progress.end()
-	how.Year = r.inquiry(len(variants), stop)
+	how.Estimator = r.estimator(len(variants), stop)
 	each, err := r.verdicts(how, variants)
 	if err == nil {
 		err = r.advise(how, variants, each)
@@ -107,7 +108,7 @@ func (r *reviewing) reviewAll(how inquiry.Review, variants []*experiments.Scenar
 }
 
 // verdicts estimates the year of each variant. As in the year command, none is met unless all are finished.
-func (r *reviewing) verdicts(how inquiry.Review, variants []*experiments.Scenario) (each []*present.Review, err error) {
+func (r *reviewing) verdicts(how answer.Reviewer, variants []*experiments.Scenario) (each []*answer.Review, err error) {
 	for _, s := range variants {
 		how.Advanced = r.progressOf(s)
 		one, err := how.Verdict(s)
@@ -121,17 +122,16 @@ func (r *reviewing) verdicts(how inquiry.Review, variants []*experiments.Scenari
 			}
 			return each, yearError(err, s, len(variants))
 		}
-		r.judge(one.OneYear)
 	}
 	return each, nil
 }
 
 // advise adds the remedies and capacities. These take longer, so it first tells the verdicts, which
 // are final: an interruption from here on does not withdraw them.
-func (r *reviewing) advise(how inquiry.Review, variants []*experiments.Scenario, each []*present.Review) error {
+func (r *reviewing) advise(how answer.Reviewer, variants []*experiments.Scenario, each []*answer.Review) error {
 	for _, one := range each {
 		one.Qualify(how.File)
-		r.progress.interject(one.Opening(r.language))
+		r.progress.interject(present.Opening(one, r.language))
 	}
 	for i, s := range variants {
 		how.Advanced = r.progressOf(s)
@@ -142,10 +142,10 @@ func (r *reviewing) advise(how inquiry.Review, variants []*experiments.Scenario,
 	return nil
 }
 
-func (r *reviewing) progressOf(s *experiments.Scenario) func(inquiry.Step, float64) {
+func (r *reviewing) progressOf(s *experiments.Scenario) func(answer.Step, float64) {
 	of := ""
 	if s.Name != "" {
 		of = " of variant " + strconv.Quote(s.Name)
 	}
-	return func(step inquiry.Step, share float64) { r.progress.advance(string(step)+of, share) }
+	return func(step answer.Step, share float64) { r.progress.advance(string(step)+of, share) }
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/answer"
 	"nines/sim/tier"
 )
 
@@ -26,7 +26,7 @@ func TestAnInterruptedReviewLeavesItsPage(t *testing.T) {
 			if got.polls < n { // parallel.Unless asks more often on a busy machine
 				continue
 			}
-			var r present.Review
+			var r answer.Review
 			page, err := os.ReadFile("out/report.html")
 			if err != nil || got.code != Interrupted || json.Unmarshal([]byte(got.out), &r) != nil || !r.Unfinished {
 				t.Fatalf("at poll %d: %v, %+v", n, err, got)

@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
@@ -81,33 +82,32 @@ func (w *spofExecution) do(name string) error {
 	if err := cmp.Or(needsMessages("spof", chosenVariants(file, w.variant)...), w.folder.choose(file, "spof")); err != nil {
 		return err
 	}
-	w.printRemarks(file, present.RemarksWithoutWindow(file))
+	w.printRemarks(file, answer.RemarksWithoutWindow(file))
 	all, err := w.examine(file)
 	if err != nil {
 		return err
 	}
-	out := &present.Weaknesses{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
+	out := &answer.Weaknesses{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
 	out.Strict = w.strict
 	out.Take(all)
 	out.Qualify(file)
-	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Verdict()])
+	w.conclude(out)
 	var worst *experiments.Observation
 	if len(out.Losses) > 0 && !out.Interrupted {
 		worst, _ = w.studies[slices.Index(all, out.Result)].Observe(out.Losses[0]) // a run that is too large has no picture
 	}
-	html := out.Page(file, worst)
-	_, lost := w.folder.keep(out.Figure(), append(w.stages, keptFile{present.PageFile, html}, keptFile{present.SpofFile, report.Encode(out)})...)
+	html := present.Document(out, present.Source{File: file, Worst: worst}).HTML()
+	_, lost := w.folder.keep(present.Figure(out), append(w.stages, keptFile{answer.PageFile, html}, keptFile{answer.SpofFile, report.Encode(out)})...)
 	if lost == nil {
 		out.Results = w.folder.dir
 	}
-	lost = cmp.Or(lost, w.junit.write(out.Expectations()))
+	lost = cmp.Or(lost, w.junit.write(present.JUnit(out)))
 	if w.json {
 		return cmp.Or(lost, w.document(out))
 	}
-	page := newPage(w.out)
-	out.Tell(page)
+	page := w.told(out)
 	if out.Results != "" {
-		page.Line("report  %s", filepath.Join(w.folder.dir, present.PageFile))
+		page.Line("report  %s", filepath.Join(w.folder.dir, answer.PageFile))
 	}
 	return cmp.Or(page.Print(), lost)
 }
@@ -147,7 +147,7 @@ func (w *spofExecution) examine(file *experiments.File) (all []*spof.Result, err
 
 // repeatable keeps the scenario of a study, and gives each loss the command that runs it.
 func (w *spofExecution) repeatable(study *spof.Study, r *spof.Result, several bool) {
-	name, worst := present.ScenarioFile, ""
+	name, worst := answer.ScenarioFile, ""
 	if several {
 		name = "scenario-" + url.PathEscape(r.Variant) + ".yaml"
 	}

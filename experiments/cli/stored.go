@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
 	"nines/experiments/results"
@@ -172,7 +173,7 @@ func completeVariant(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 			for _, r := range m.Runs {
 				names = append(names, r.Variant)
 			}
-		} else if c, err := present.ReadCurves(filesOf(args[0])); err == nil {
+		} else if c, err := answer.ReadCurves(filesOf(args[0])); err == nil {
 			for _, p := range c.Points {
 				names = append(names, p.Variant)
 			}

@@ -49,7 +49,7 @@ func TestFrozenRunsKeepTheirCaveats(t *testing.T) {
 
 func TestFrozenAnswersKeepTheirCaveats(t *testing.T) {
 	for name, facts := range map[string][]string{
-		"year-doubts":  {"PostgreSQL", "WAL", "web and spare", "up to 26"},
+		"year-doubts":  {"PostgreSQL", "WAL", "web and spare", "at most 26"},
 		"find-doubts":  {"web and spare", "up to 68", "--budget"},
 		"spof-doubts":  {"restarts"}, // the scenario's own fault, which is left out
 		"most-tipping": {"tipping point", "1 of 96", "shorter runs"},

@@ -13,7 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/year"
@@ -23,7 +23,7 @@ import (
 )
 
 // The defaults of --budget and --rescue.
-const yearBudget, yearRescue = inquiry.YearBudget, inquiry.Rescue
+const yearBudget, yearRescue = answer.YearBudget, answer.Rescue
 
 // rescueHelp describes --rescue for every command that has it.
 const rescueHelp = "time an operator needs to end an overload collapse (metastable failure) or restart a stuck service; used to bound the downtime from collapses too rare to appear in the simulation"
@@ -116,7 +116,7 @@ func (a *app) endless(name string, settings []string) (*experiments.File, error)
 }
 
 func (a *app) decodeEndless(name string, raw []byte, settings []string) (*experiments.File, error) {
-	return a.decode(name, raw, append(inquiry.Ending(name, raw, a.registry), settings...))
+	return a.decode(name, raw, append(answer.Ending(name, raw, a.registry), settings...))
 }
 
 // prepare chooses the variants and the folder, and says how the scenario was understood.
@@ -128,7 +128,7 @@ func (y *yearly) prepare(file *experiments.File, command string) ([]*experiments
 	if err := y.folder.choose(file, command); err != nil {
 		return nil, err
 	}
-	y.printRemarks(file, present.RemarksWithoutWindow(file))
+	y.printRemarks(file, answer.RemarksWithoutWindow(file))
 	return variants, nil
 }
 
@@ -159,27 +159,23 @@ func (y *yearly) do(name string) error {
 			all[i].Interrupt()
 		}
 	}
-	out := present.AllYears{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(y.options.Seed), OneYear: all[0]}
-	if len(all) > 1 {
-		out.Variants = all
-	}
-	out.AxesLeftOut = present.AxesOf(file)
-	out.Qualify(file)
-	figure, lost := y.folder.keep(out.Figure(),
-		keptFile{present.ScenarioFile, document.Print(file.Tree)},
-		keptFile{present.PageFile, out.Page(present.Source{File: file, Language: y.language})},
-		keptFile{present.YearFile, report.Encode(out)},
+	out := answer.NewYears(file, stamp(file), y.options.Seed, all)
+	y.conclude(out)
+	figure, lost := y.folder.keep(present.Figure(out),
+		keptFile{answer.ScenarioFile, document.Print(file.Tree)},
+		keptFile{answer.PageFile, present.Document(out, present.Source{File: file, Language: y.language}).HTML()},
+		keptFile{answer.YearFile, report.Encode(out)},
 	)
 	if lost == nil {
 		out.Results = y.folder.dir
 	}
-	lost = cmp.Or(lost, y.junit.write(out.Expectations()))
+	lost = cmp.Or(lost, y.junit.write(present.JUnit(out)))
 	return cmp.Or(y.answer(out, figure), lost)
 }
 
 // answer prints the years, and another way to an answer if one of them has no estimate.
-func (y *yearly) answer(out present.AllYears, figure string) error {
-	lacksEstimate := func(one present.OneYear) bool { return present.LacksEstimate(one.Result) }
+func (y *yearly) answer(out *answer.AllYears, figure string) error {
+	lacksEstimate := func(one answer.OneYear) bool { return answer.LacksEstimate(one.Result) }
 	if !slices.ContainsFunc(out.All(), lacksEstimate) {
 		y.instead = ""
 	}
@@ -187,17 +183,16 @@ func (y *yearly) answer(out present.AllYears, figure string) error {
 		y.warnOf(y.instead)
 		return y.document(out)
 	}
-	page := newPage(y.out)
-	out.Tell(page)
+	page := y.told(out)
 	if out.Results != "" {
-		page.Line("\nfigure  %s\nreport  %s", figure, filepath.Join(out.Results, present.PageFile))
+		page.Line("\nfigure  %s\nreport  %s", figure, filepath.Join(out.Results, answer.PageFile))
 	}
 	y.instead.tell(page)
 	return page.Print()
 }
 
-// estimateAll divides the budget among the variants, and chooses the exit code.
-func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.OneYear, err error) {
+// estimateAll divides the budget among the variants.
+func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []answer.OneYear, err error) {
 	y.interrupt.beWaitedFor()
 	stop := y.catchInterrupts()
 	defer stop.release()
@@ -206,7 +201,7 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 	defer p.end()
 	count := int64(len(variants))
 	for i, s := range variants {
-		o := y.inquiry(len(variants), stop)
+		o := y.estimator(len(variants), stop)
 		work := o.Share()
 		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
 		one, err := o.Estimate(s)
@@ -226,26 +221,16 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 		case err != nil:
 			return nil, y.instead.after(yearError(err, s, len(variants)))
 		}
-		y.judge(one)
 		all = append(all, one)
 	}
 	return all, nil
 }
 
-// inquiry says how each of so many variants is estimated.
-func (y *yearly) inquiry(variants int, stop *stopper) inquiry.Year {
-	o := inquiry.Year{Options: y.options, Budget: y.budget, Variants: int64(variants), Spend: y.spend}
+// estimator says how each of so many variants is estimated.
+func (y *yearly) estimator(variants int, stop *stopper) answer.Estimator {
+	o := answer.Estimator{Options: y.options, Budget: y.budget, Variants: int64(variants), Spend: y.spend}
 	o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 	return o
-}
-
-// judge makes the exit code that of the worst variant so far.
-func (y *yearly) judge(one present.OneYear) {
-	if missed, undecided := one.Verdict(); missed {
-		y.code = Failed
-	} else if undecided && y.code != Failed {
-		y.code = Undecided
-	}
 }
 
 // yearError names the variant if there are several. A refusal is the user's fault.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/stats"
@@ -47,9 +47,9 @@ func TestCoverage(t *testing.T) {
 // isCovered estimates the year as the command does without --budget. Every second goal can be met.
 func (c solvedCase) isCovered(t *testing.T, seed uint64) bool {
 	allowed := c.badShare * []float64{2, 0.5, 10, 0.1}[seed%4]
-	command := inquiry.Year{
-		Options:  year.Options{Goal: 1 - allowed, Seed: seed, Rescue: inquiry.Rescue, Workers: 1},
-		Budget:   inquiry.YearBudget,
+	command := answer.Estimator{
+		Options:  year.Options{Goal: 1 - allowed, Seed: seed, Rescue: answer.Rescue, Workers: 1},
+		Budget:   answer.YearBudget,
 		Variants: 1,
 	}
 	r, err := command.Estimate(scenario(t, c.text(c.faults, time.Minute)))

@@ -9,7 +9,10 @@ import (
 
 // Text is a text in each language, so that the page can switch without asking again. Until the page
 // has supplied the catalog, both are English.
-type Text language.Pair
+type Text struct {
+	English string `json:"en"`
+	Chinese string `json:"zh"`
+}
 
 // Translated returns an English text with its translation.
 func Translated(english string) Text { return Text{english, language.Chinese.Text(english)} }

@@ -7,10 +7,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/report"
-	"nines/experiments/stats"
 	"nines/sim/words"
 )
 
@@ -21,21 +20,21 @@ import (
 
 // curve is a line with its axis and its points.
 type curve struct {
-	CurveLine
-	axis       CurveAxis
-	points     []YearPoint // one for each value
-	withResult []YearPoint
+	answer.CurveLine
+	axis       answer.CurveAxis
+	points     []answer.YearPoint // one for each value
+	withResult []answer.YearPoint
 	goal       float64 // 0: the points have none, or different ones
 
 	omitsLoss bool // its sentences omit data loss, because a caveat beside them states it
 }
 
 // curves resolves the stored lines of an axis into their configurations.
-func (c *Curves) curves(a CurveAxis) (all []curve) {
+func (c curvesView) curves(a answer.CurveAxis) (all []curve) {
 	for _, l := range a.Lines {
-		v := curve{CurveLine: l, axis: a, points: c.pointsOn(l)}
-		v.withResult = slices.DeleteFunc(c.pointsOn(l), func(p YearPoint) bool { return p.Result == nil })
-		if len(v.withResult) > 0 && v.all(func(p YearPoint) bool { return p.Goal == v.withResult[0].Goal }) {
+		v := curve{CurveLine: l, axis: a, points: c.PointsOn(l)}
+		v.withResult = slices.DeleteFunc(c.PointsOn(l), func(p answer.YearPoint) bool { return p.Result == nil })
+		if len(v.withResult) > 0 && v.all(func(p answer.YearPoint) bool { return p.Goal == v.withResult[0].Goal }) {
 			v.goal = v.withResult[0].Goal
 		}
 		all = append(all, v)
@@ -44,43 +43,45 @@ func (c *Curves) curves(a CurveAxis) (all []curve) {
 }
 
 // some reports whether any configuration with a result satisfies is.
-func (v curve) some(is func(YearPoint) bool) bool { return slices.ContainsFunc(v.withResult, is) }
+func (v curve) some(is func(answer.YearPoint) bool) bool {
+	return slices.ContainsFunc(v.withResult, is)
+}
 
 // all reports whether every configuration with a result satisfies is.
-func (v curve) all(is func(YearPoint) bool) bool {
-	return !v.some(func(p YearPoint) bool { return !is(p) })
+func (v curve) all(is func(answer.YearPoint) bool) bool {
+	return !v.some(func(p answer.YearPoint) bool { return !is(p) })
 }
 
 // goalCrossingFirst orders lines for display: those that cross the goal, then those that reach it, then
 // others with a result, then the rest.
 func goalCrossingFirst(a, b curve) int {
 	rank := func(v curve) int {
-		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.estimateMeetsGoal), len(v.withResult) > 0, true}, true)
+		return slices.Index([]bool{v.Crossings != nil, v.some(answer.YearPoint.EstimateMeetsGoal), len(v.withResult) > 0, true}, true)
 	}
 	return rank(a) - rank(b)
 }
 
 // where lists the axis values whose configurations satisfy is. Three or more consecutive values become a
 // range, such as "3 days to 30 days".
-func (v curve) where(is func(YearPoint) bool) string {
+func (v curve) where(is func(answer.YearPoint) bool) string {
 	const partsMax = 6 // keeps the sentence readable
-	canAbbreviate := v.axis.Places != nil && (!v.axis.isCount() || v.axis.isConsecutive())
+	canAbbreviate := v.axis.Places != nil && (!v.axis.IsCount() || v.axis.IsConsecutive())
 	has := func(k int) bool { return k < len(v.points) && v.points[k].Result != nil && is(v.points[k]) }
 	var parts []string
 	for k := 0; k < len(v.points); k++ {
 		if !has(k) {
 			continue
 		}
-		part := v.axis.valueLabel(k)
+		part := v.axis.ValueLabel(k)
 		if startsRange := has(k+1) && has(k+2); canAbbreviate && startsRange {
 			for has(k + 1) {
 				k++
 			}
-			part += " to " + v.axis.valueLabel(k)
+			part += " to " + v.axis.ValueLabel(k)
 		}
 		parts = append(parts, part)
 	}
-	return listUpTo(parts, partsMax)
+	return english.upTo(parts, partsMax)
 }
 
 // quotedOr returns the name of a line in quotes. A study with a single line gives it no name.
@@ -91,8 +92,8 @@ func quotedOr(name, unnamed string) string {
 	return strconv.Quote(name)
 }
 
-// answer says where a line reaches its goal, and how sure that is.
-func (v curve) answer(unit string) string {
+// paragraph says where a line reaches its goal, and how sure that is.
+func (v curve) paragraph(unit string) string {
 	first, uncertainty := v.sentences(unit)
 	return first + "." + uncertainty
 }
@@ -102,27 +103,27 @@ func (v curve) answer(unit string) string {
 func (v curve) sentences(unit string) (first, others string) {
 	who, goal, path := quotedOr(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
 	// Unknown: too few trials for a point estimate, an unmodelled architecture, or possibly missing calls.
-	hasUnknowns := v.some(YearPoint.hasOnlyInterval) || v.some(YearPoint.cannotPass)
+	hasUnknowns := v.some(answer.YearPoint.HasOnlyInterval) || v.some(answer.YearPoint.CannotPass)
 	switch {
 	case len(v.withResult) == 0:
 		return who + " has no estimate", ""
 	case v.goal == 0:
 		return who + v.extremes(unit) + v.shortcomingsClause(), ""
-	case v.all(func(p YearPoint) bool { return p.Missed }):
-		return fmt.Sprintf("%s misses %s for %s = %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.shortcomingsClause()), ""
-	case !v.some(YearPoint.estimateMeetsGoal) && hasUnknowns:
-		return fmt.Sprintf("Whether %s reaches %s is undecided for %s = %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
-	case !v.some(YearPoint.estimateMeetsGoal):
+	case v.all(func(p answer.YearPoint) bool { return p.Missed }):
+		return fmt.Sprintf("%s misses %s for %s = %s%s", who, goal, path, v.where(func(answer.YearPoint) bool { return true }), v.shortcomingsClause()), ""
+	case !v.some(answer.YearPoint.EstimateMeetsGoal) && hasUnknowns:
+		return fmt.Sprintf("Whether %s reaches %s is undecided for %s = %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p answer.YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
+	case !v.some(answer.YearPoint.EstimateMeetsGoal):
 		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.shortcomingsClause()),
-			fmt.Sprintf(" That is undecided for %s = %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
+			fmt.Sprintf(" That is undecided for %s = %s.", path, v.where(func(p answer.YearPoint) bool { return !p.Missed }))
 	}
-	isWide := func(p YearPoint) bool { return p.estimateMeetsGoal() && p.downtime().High > p.Budget }
-	verb, condition, uncertainty := "reaches", "for "+path+" = "+v.where(YearPoint.estimateMeetsGoal), ""
-	if !v.all(YearPoint.estimateMeetsGoal) && !hasUnknowns {
+	isWide := func(p answer.YearPoint) bool { return p.EstimateMeetsGoal() && p.Downtime().High > p.Budget }
+	verb, condition, uncertainty := "reaches", "for "+path+" = "+v.where(answer.YearPoint.EstimateMeetsGoal), ""
+	if !v.all(answer.YearPoint.EstimateMeetsGoal) && !hasUnknowns {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {
-		if condition, uncertainty = v.axis.threshold(v.Crossings[0]); v.Crossings[0].loose() {
+		if condition, uncertainty = threshold(v.axis, v.Crossings[0]); isLoose(v.Crossings[0]) {
 			verb = "may reach"
 		}
 	} else if v.some(isWide) {
@@ -132,8 +133,8 @@ func (v curve) sentences(unit string) (first, others string) {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
 	}
 	uncertainty += v.whereMet()
-	if v.some(YearPoint.hasOnlyInterval) {
-		uncertainty += " Too little was simulated for an estimate at " + v.where(YearPoint.hasOnlyInterval) + "."
+	if v.some(answer.YearPoint.HasOnlyInterval) {
+		uncertainty += " Too little was simulated for an estimate at " + v.where(answer.YearPoint.HasOnlyInterval) + "."
 	}
 	return fmt.Sprintf("%s %s %s %s%s", who, verb, goal, condition, v.shortcomingsClause()), uncertainty
 }
@@ -141,25 +142,25 @@ func (v curve) sentences(unit string) (first, others string) {
 // whereMet returns a sentence, with a leading space, on where the goal is met rather than only reached
 // by the estimate. It is empty if the first sentence of the answer already implies that.
 func (v curve) whereMet() string {
-	isMet := func(p YearPoint) bool { return p.Met }
+	isMet := func(p answer.YearPoint) bool { return p.Met }
 	switch {
-	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != standsMet }): // another expectation is not met
+	case v.some(func(p answer.YearPoint) bool { return p.Met && p.Standing() != answer.StandsMet }): // another expectation is not met
 		return " Downtime alone is within the error budget at " + v.where(isMet) + "."
-	case v.all(func(p YearPoint) bool { return p.Met || !p.estimateMeetsGoal() }):
-		if v.hasThreshold() && !v.axis.isCount() { // the crossing itself has no verdict
+	case v.all(func(p answer.YearPoint) bool { return p.Met || !p.EstimateMeetsGoal() }):
+		if v.hasThreshold() && !v.axis.IsCount() { // the crossing itself has no verdict
 			return " The goal is met at " + v.where(isMet) + "."
 		}
 	case v.some(isMet):
 		return " Allowing for unobserved failures, the goal is met only at " + v.where(isMet) + "."
-	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
+	case v.some(func(p answer.YearPoint) bool { return p.Verdict() != answer.Missed }):
 		return " Allowing for unobserved failures, that is undecided."
 	}
 	return ""
 }
 
-// loose reports whether a threshold is too uncertain to say "reaches": the whole confidence interval is
+// isLoose reports whether a threshold is too uncertain to say "reaches": the whole confidence interval is
 // within the error budget only far from it, or nowhere.
-func (x Crossing) loose() bool {
+func isLoose(x answer.Crossing) bool {
 	const distanceMax = 0.25 // heuristic, relative to the threshold
 	sure := x.Low
 	if x.ReachedAbove {
@@ -177,7 +178,7 @@ func (v curve) hasThreshold() bool {
 	for k, p := range v.points {
 		// The crossing lies between the values with indexes After and After+1.
 		onReachingSide := (k > x.After) == x.ReachedAbove
-		if p.estimateMeetsGoal() != onReachingSide {
+		if p.EstimateMeetsGoal() != onReachingSide {
 			return false
 		}
 	}
@@ -202,14 +203,14 @@ func (v curve) shortcomings() (shortcomings []string) {
 			}
 		}
 	}
-	statesLoss := !v.omitsLoss && v.some(func(p YearPoint) bool { return p.Losses > 0 })
+	statesLoss := !v.omitsLoss && v.some(func(p answer.YearPoint) bool { return p.Losses > 0 })
 	if shortcomings == nil && statesLoss {
 		shortcomings = append(shortcomings, "loses acknowledged data")
 	}
-	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.asyncWorkAddsDowntime() }) {
+	if v.some(func(p answer.YearPoint) bool { return p.YieldOnly && p.AsyncWorkAddsDowntime() }) {
 		shortcomings = append(shortcomings, "leaves some accepted work incomplete")
 	}
-	if slices.ContainsFunc(v.points, func(p YearPoint) bool { return p.Refused != "" }) {
+	if slices.ContainsFunc(v.points, func(p answer.YearPoint) bool { return p.Refused != "" }) {
 		shortcomings = append(shortcomings, "has no estimate at some values")
 	}
 	return shortcomings
@@ -219,22 +220,22 @@ func (v curve) shortcomings() (shortcomings []string) {
 // that has no goal. On a numeric axis it quotes the two ends, unless a value between them is clearly
 // worse or better: where confidence intervals overlap, noise would pick the extreme.
 func (v curve) extremes(unit string) string {
-	order := func(a, b YearPoint) int { return cmp.Compare(a.downtime().Value, b.downtime().Value) }
-	at := func(p YearPoint) string {
-		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
+	order := func(a, b answer.YearPoint) int { return cmp.Compare(a.Downtime().Value, b.Downtime().Value) }
+	at := func(p answer.YearPoint) string {
+		return v.where(func(q answer.YearPoint) bool { return order(p, q) == 0 })
 	}
 	worst, best, verb := slices.MaxFunc(v.withResult, order), slices.MinFunc(v.withResult, order), "serves"
 	if v.axis.Places != nil {
-		ends := []YearPoint{v.withResult[0], v.withResult[len(v.withResult)-1]}
-		if end := slices.MaxFunc(ends, order); end.downtime().High >= worst.downtime().Low {
+		ends := []answer.YearPoint{v.withResult[0], v.withResult[len(v.withResult)-1]}
+		if end := slices.MaxFunc(ends, order); end.Downtime().High >= worst.Downtime().Low {
 			worst = end
 		}
-		if end := slices.MinFunc(ends, order); end.downtime().Low <= best.downtime().High {
+		if end := slices.MinFunc(ends, order); end.Downtime().Low <= best.Downtime().High {
 			best = end
 		}
 	}
 	for _, p := range v.withResult { // equal estimates share a sentence, which needs the widest interval
-		isWiderTie := order(p, worst) == 0 && p.downtime().High > worst.downtime().High
+		isWiderTie := order(p, worst) == 0 && p.Downtime().High > worst.Downtime().High
 		if isWiderTie && len(p.Modes) > 0 { // old folders keep the numbers that they printed
 			worst = p
 		}
@@ -242,17 +243,17 @@ func (v curve) extremes(unit string) string {
 	if unit != downtimeUnit {
 		verb = "completes"
 	}
-	text := fmt.Sprintf(" %s %s of a year's requests for %s = %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
+	text := fmt.Sprintf(" %s %s of a year's requests for %s = %s", verb, printedShare(worst), report.ShortPath(v.axis.Path), at(worst))
 	if order(worst, best) != 0 {
-		text += fmt.Sprintf(", and %s for %s", best.printedShare(), at(best))
+		text += fmt.Sprintf(", and %s for %s", printedShare(best), at(best))
 	}
 	return text
 }
 
 // printedShare formats the availability of a configuration. It allows for unobserved failures only if that
 // says something.
-func (p YearPoint) printedShare() string {
-	if p.needsAllowance() {
+func printedShare(p answer.YearPoint) string {
+	if needsAllowance(p) {
 		return availabilityOrBounds(p.Judged(), "between")
 	}
 	return resolvedAvailability(p.Judged().Availability)
@@ -261,81 +262,88 @@ func (p YearPoint) printedShare() string {
 // needsAllowance reports whether a share must be printed with the allowance for unobserved failures.
 // Without a goal, no simulation is spent on lowering that, so it says little about the design. It is
 // then printed only if nothing else can be, or if the result is from a release without stress tests.
-func (p YearPoint) needsAllowance() bool {
-	return p.Result != nil && (p.Goal > 0 || p.hasOnlyInterval() || p.downtime().High == 0 || len(p.Modes) == 0)
+func needsAllowance(p answer.YearPoint) bool {
+	return p.Result != nil && (p.Goal > 0 || p.HasOnlyInterval() || p.Downtime().High == 0 || len(p.Modes) == 0)
 }
 
 // threshold words a crossing as a condition, such as "if a repair takes at most 2 hours", rounded towards
 // the side that reaches the goal. It also returns a sentence on the confidence interval, with a leading
 // space.
-func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
+func threshold(a answer.CurveAxis, x answer.Crossing) (condition, interval string) {
 	gap := a.Places[x.After+1] - a.Places[x.After] // between the values on either side of the crossing
-	condition = "if " + a.Subject + " at most " + a.formatPosition(x.Value, gap, math.Floor)
+	condition = "if " + a.Subject + " at most " + a.FormatPosition(x.Value, gap, math.Floor)
 	if x.ReachedAbove {
-		condition = "if " + a.Subject + " at least " + a.formatPosition(x.Value, gap, math.Ceil)
+		condition = "if " + a.Subject + " at least " + a.FormatPosition(x.Value, gap, math.Ceil)
 	}
 	isDistribution := func(value string) bool { return strings.Contains(value, "(") }
 	if slices.ContainsFunc(a.Values, isDistribution) && a.Subject != machineMTTF {
 		condition += " on average"
 	}
-	if !a.interpolates() && !a.isConsecutive() {
+	if !a.Interpolates() && !a.IsConsecutive() {
 		condition += ", among the values tried"
 	}
 	switch {
 	case x.Low == nil && x.High == nil:
 		return condition, " The 95% confidence interval of this threshold spans all values tried."
 	case x.Low == nil:
-		interval = "from below the values tried to " + a.formatPosition(*x.High, gap, math.Ceil)
+		interval = "from below the values tried to " + a.FormatPosition(*x.High, gap, math.Ceil)
 	case x.High == nil:
-		interval = "from " + a.formatPosition(*x.Low, gap, math.Floor) + " to beyond the values tried"
+		interval = "from " + a.FormatPosition(*x.Low, gap, math.Floor) + " to beyond the values tried"
 	case *x.Low == *x.High:
 		return condition, ""
 	default:
-		low, high := a.formatPosition(*x.Low, gap, math.Floor), a.formatPosition(*x.High, gap, math.Ceil)
+		low, high := a.FormatPosition(*x.Low, gap, math.Floor), a.FormatPosition(*x.High, gap, math.Ceil)
 		_, unit, _ := strings.Cut(high, " ")
 		interval = strings.TrimSuffix(low, " "+unit) + " to " + high
 	}
 	return condition, " The 95% confidence interval of this threshold is " + interval + "."
 }
 
-// valueLabel formats the k-th value of the axis: durations in a readable unit, and anything else as the
-// scenario wrote it.
-func (a CurveAxis) valueLabel(k int) string {
-	if a.Places == nil || a.Unit != "ns" {
-		return a.Values[k]
-	}
-	gap := a.Places[k] / 10
-	for _, other := range a.Places {
-		gap = min(gap, cmp.Or(math.Abs(other-a.Places[k]), gap))
-	}
-	return a.formatPosition(a.Places[k], gap, math.Round)
-}
-
-// spokenTimes are the units for durations in sentences, in ascending order, with their sizes in
-// nanoseconds.
-var spokenTimes = []struct {
-	name string
-	size float64
-}{{"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"min", 60e9}, {"hour", 3600e9}, {"day", 86400e9}, {"year", 365 * 86400e9}}
-
-// formatPosition formats position x on the axis with two significant digits, or more if needed to resolve gap, the
-// distance to a neighbouring value. round chooses the direction of rounding.
-func (a CurveAxis) formatPosition(x, gap float64, round func(float64) float64) string {
-	unit, size := a.Unit, 1.0
-	for _, u := range spokenTimes {
-		// This gives "1 hour", "90 min", "2 hours" and "0 s".
-		readsWell := math.Abs(x) >= 2*u.size || stats.Round(x/u.size) == 1 || x == 0 && u.name == "s"
-		if a.Unit == "ns" && readsWell {
-			unit, size = u.name, u.size
+// leadingLines returns lines on which each configuration lies once: those of the first axis that its
+// variant varies. The variants that vary none stand side by side on a last line, whose axis has no Path.
+func (c curvesView) leadingLines() (all []curve) {
+	shown := make(map[int]bool)
+	for _, a := range c.AllAxes() {
+		for _, v := range c.curves(a) {
+			if !shown[slices.Max(v.Points)] {
+				all = append(all, c.onOwnValues(v))
+			}
+			for _, i := range v.Points {
+				shown[i] = true
+			}
 		}
 	}
-	scale := math.Pow10(max(decimals(x/size), decimals(gap/size)))
-	number := strconv.FormatFloat(round(stats.Round(x/size*scale))/scale, 'f', -1, 64)
-	switch {
-	case unit == "" || unit == "%":
-		return number + unit
-	case size > float64(time.Minute) && number != "1": // the larger units are words, with a plural
-		unit += "s"
+	var rest answer.CurveAxis
+	var line answer.CurveLine
+	for i, p := range c.Points {
+		if !shown[i] {
+			rest.Values, line.Points = append(rest.Values, p.Variant), append(line.Points, i)
+		}
 	}
-	return number + " " + unit
+	if line.Points != nil {
+		rest.Lines = []answer.CurveLine{line}
+	}
+	return append(all, c.curves(rest)...)
+}
+
+// onOwnValues returns a line on an axis without the values that only other variants have. Those are no
+// gaps in its study, so a threshold may lie across them.
+func (c curvesView) onOwnValues(v curve) curve {
+	if !slices.Contains(c.OwnValues, v.axis.Path) {
+		return v
+	}
+	a, line := v.axis, answer.CurveLine{Name: v.Name}
+	a.Values, a.Places = nil, nil
+	for k, i := range v.Points {
+		if i < 0 {
+			continue
+		}
+		a.Values, line.Points = append(a.Values, v.axis.Values[k]), append(line.Points, i)
+		if v.axis.Places != nil {
+			a.Places = append(a.Places, v.axis.Places[k])
+		}
+	}
+	line.Crossings = a.Crossings(c.PointsOn(line))
+	a.Lines = []answer.CurveLine{line}
+	return c.curves(a)[0]
 }

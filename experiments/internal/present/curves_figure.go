@@ -9,6 +9,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/axes"
@@ -31,15 +33,15 @@ const (
 	mixedLinesMax  = 6 // with more lines than this, each variant gets its own figures
 )
 
-// Figure returns the first of Figures, without the words of the scenario.
-func (c *Curves) Figure() figures.Drawn {
-	drawn, _ := c.Figures(Source{}, experiments.Figure{})
+// figure returns the first of CurveFigures, without the words of the scenario.
+func (c curvesView) figure() figures.Drawn {
+	drawn, _ := CurveFigures(c.Curves, Source{}, experiments.Figure{})
 	return drawn[0]
 }
 
 // curvesArtist draws the figures of sweep --year.
 type curvesArtist struct {
-	*Curves
+	curvesView
 	file    *experiments.File // nil if the scenario cannot be read; keys are then their own labels
 	study   *chart.Study
 	asked   experiments.Figure
@@ -48,12 +50,13 @@ type curvesArtist struct {
 	missing []figures.Missing
 }
 
-// Figures returns the availability curves, then heat maps if there are several axes, then the curves of
+// CurveFigures returns the availability curves, then heat maps if there are several axes, then the curves of
 // other measures. The title, the labels and the view that are asked for override the scenario's. What
 // they say of x applies to the first axis, and what they say of y to the availability.
-func (c *Curves) Figures(src Source, asked experiments.Figure) ([]figures.Drawn, []figures.Missing) {
-	all := c.allAxes()
-	a := &curvesArtist{Curves: c, file: src.File, asked: asked, count: make(map[string]int)}
+func CurveFigures(curves *answer.Curves, src Source, asked experiments.Figure) ([]figures.Drawn, []figures.Missing) {
+	c := curvesView{wording{src.Language}, src, curves}
+	all := c.AllAxes()
+	a := &curvesArtist{curvesView: c, file: src.File, asked: asked, count: make(map[string]int)}
 	a.study = chart.NewStudy(src.File, src.Language).WithAxes(storedAxes(all))
 	for i, axis := range all {
 		// The first axis of a variant shows all its points. Another one is drawn if that takes few figures.
@@ -64,7 +67,7 @@ func (c *Curves) Figures(src Source, asked experiments.Figure) ([]figures.Drawn,
 		}
 	}
 	if len(c.Axes) > 1 {
-		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.groupKey(c.beyondHeatmap()) }) {
+		for _, points := range grouping.By(c.Points, func(p answer.YearPoint) string { return p.GroupKey(c.beyondHeatmap()) }) {
 			a.add("map", a.figureOf(c.Axes[0]), func(s *chart.Style, _ experiments.Figure) plots.Figure { return a.heatmap(s, points) })
 		}
 	}
@@ -82,7 +85,7 @@ func (c *Curves) Figures(src Source, asked experiments.Figure) ([]figures.Drawn,
 }
 
 // storedAxes returns the axes of a study from what the answer holds of them.
-func storedAxes(stored []CurveAxis) (all []experiments.Axis) {
+func storedAxes(stored []answer.CurveAxis) (all []experiments.Axis) {
 	for _, a := range stored {
 		all = append(all, experiments.Axis{Path: a.Path, Values: a.Values, AreNames: a.Places == nil, Means: a.Places, OfTimes: a.Unit == "ns"})
 	}
@@ -90,8 +93,8 @@ func storedAxes(stored []CurveAxis) (all []experiments.Axis) {
 }
 
 // figureOf returns the author's title, labels and view for the figures along an axis.
-func (a *curvesArtist) figureOf(axis CurveAxis) experiments.Figure {
-	f, _ := ownFigure(a.file, axis.Path)
+func (a *curvesArtist) figureOf(axis answer.CurveAxis) experiments.Figure {
+	f, _ := answer.OwnFigure(a.file, axis.Path)
 	if l := axis.Labels; l != nil {
 		f.Title, f.Labels = l.Title, experiments.Labels{X: l.X, Y: l.Y, Names: l.Names, Caption: l.Caption}
 	}
@@ -99,7 +102,7 @@ func (a *curvesArtist) figureOf(axis CurveAxis) experiments.Figure {
 		f.View.Y.Scale = cmp.Or(f.View.Y.Scale, axes.Nines)
 	}
 	asked := a.asked
-	if axis.Path != a.allAxes()[0].Path {
+	if axis.Path != a.AllAxes()[0].Path {
 		asked.Labels.X, asked.View.X = "", experiments.AxisView{}
 	}
 	return chart.Overridden(f, asked)
@@ -131,19 +134,19 @@ func (a *curvesArtist) add(name string, own experiments.Figure, draw func(*chart
 // sheets divides the lines of an axis among figures, the most interesting first. Lines in one figure have
 // the same goal. If there are many lines, they also have the same variant, and differ in only one further
 // axis.
-func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
+func (c curvesView) sheets(a answer.CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
 	for i, v := range all {
 		all[i] = c.onOwnValues(v)
 	}
 	lead := slices.MinFunc(all, goalCrossingFirst)
-	others := slices.DeleteFunc(studyAxes(c.allAxes()), func(o experiments.Axis) bool { return o.Path == a.Path })
-	for _, lines := range groupedBy(all, func(v curve) string {
+	others := slices.DeleteFunc(answer.StudyAxes(c.AllAxes()), func(o experiments.Axis) bool { return o.Path == a.Path })
+	for _, lines := range grouping.By(all, func(v curve) string {
 		if len(v.withResult) == 0 {
 			v.goal = lead.goal
 		}
 		if len(all) > mixedLinesMax && len(others) > 0 {
-			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].groupKey(others[1:]))
+			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].GroupKey(others[1:]))
 		}
 		return fmt.Sprint(v.goal)
 	}) {
@@ -156,13 +159,13 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 }
 
 // leadsWithLoss reports whether the first caveat, which captions quote, is about data loss.
-func (c *Curves) leadsWithLoss() bool {
+func (c curvesView) leadsWithLoss() bool {
 	return len(c.RankedCaveats) > 0 && c.RankedCaveats[0].Code == caveat.DataLoss
 }
 
 // largestAllowance returns the largest allowance for unobserved failures, and the first configuration that has
 // it.
-func largestAllowance(points []YearPoint) (minutes float64, at YearPoint) {
+func largestAllowance(points []answer.YearPoint) (minutes float64, at answer.YearPoint) {
 	for _, p := range points {
 		if p.Result != nil && p.Judged().Omitted.BadMinutes > minutes {
 			minutes, at = p.Judged().Omitted.BadMinutes, p
@@ -171,17 +174,17 @@ func largestAllowance(points []YearPoint) (minutes float64, at YearPoint) {
 	return minutes, at
 }
 
-func (c *Curves) provenance() plots.Provenance {
+func (c curvesView) provenance() plots.Provenance {
 	file := experiments.File{Name: c.Scenario}
 	return plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
 }
 
 // curveOf returns some lines along their axis, with one estimate for each point. It returns the
 // configuration of each sample too. A variant that varies nothing is a level line.
-func (a *curvesArtist) curveOf(s *chart.Style, lines []curve, q chart.Quantity, estimate func(YearPoint) plots.Estimate) (f plots.Curve, points [][]YearPoint) {
+func (a *curvesArtist) curveOf(s *chart.Style, lines []curve, q chart.Quantity, estimate func(answer.YearPoint) plots.Estimate) (f plots.Curve, points [][]answer.YearPoint) {
 	along := a.along(s, lines[0].axis.Path)
 	f.X, f.Caption, f.Provenance = along.Axis, along.Remark, a.provenance()
-	add := func(name string, at YearPoint, xs []float64, on []YearPoint) {
+	add := func(name string, at answer.YearPoint, xs []float64, on []answer.YearPoint) {
 		line := plots.Line{Name: s.Series(name, a.seriesOf(at, lines[0].axis))}
 		for k, p := range on {
 			line.Points = append(line.Points, plots.Sample{X: xs[k], Y: estimate(p)})
@@ -196,7 +199,7 @@ func (a *curvesArtist) curveOf(s *chart.Style, lines []curve, q chart.Quantity, 
 		add(v.Name, a.Points[slices.Max(v.Points)], xs, v.points)
 	}
 	for _, p := range a.withoutAxis() {
-		add(p.Variant, p, []float64{math.NaN()}, []YearPoint{p})
+		add(p.Variant, p, []float64{math.NaN()}, []answer.YearPoint{p})
 	}
 	var all []plots.Estimate
 	for _, line := range f.Lines {
@@ -215,7 +218,7 @@ func (a *curvesArtist) curveOf(s *chart.Style, lines []curve, q chart.Quantity, 
 }
 
 // withoutAxis returns the configurations that lie on no line.
-func (c *Curves) withoutAxis() (points []YearPoint) {
+func (c curvesView) withoutAxis() (points []answer.YearPoint) {
 	if lines := c.leadingLines(); len(c.VariantAxes) > 0 && lines[len(lines)-1].axis.Path == "" {
 		return lines[len(lines)-1].points
 	}
@@ -224,8 +227,8 @@ func (c *Curves) withoutAxis() (points []YearPoint) {
 
 // along lays an axis out. Without a path, its values are variants.
 func (a *curvesArtist) along(s *chart.Style, path string) chart.Along {
-	all := a.allAxes()
-	axis := all[slices.IndexFunc(all, func(other CurveAxis) bool { return other.Path == path })]
+	all := a.AllAxes()
+	axis := all[slices.IndexFunc(all, func(other answer.CurveAxis) bool { return other.Path == path })]
 	along := s.Along(axis.Path, axis.Values)
 	if axis.Path == "" {
 		along.Axis, along.Places = s.Categories("", axis.Values)
@@ -242,12 +245,12 @@ func (a *curvesArtist) along(s *chart.Style, path string) chart.Along {
 }
 
 // seriesOf returns what the line through a configuration stands for.
-func (c *Curves) seriesOf(p YearPoint, along CurveAxis) (s chart.Series) {
+func (c curvesView) seriesOf(p answer.YearPoint, along answer.CurveAxis) (s chart.Series) {
 	if along.Path == "" {
 		return s
 	}
 	s.Variant = p.Variant
-	for _, other := range c.allAxes() {
+	for _, other := range c.AllAxes() {
 		if other.Path != along.Path {
 			s.Settings = append(s.Settings, experiments.Setting{Path: other.Path, Text: p.Coordinates[other.Path]})
 		}
@@ -259,9 +262,9 @@ func (c *Curves) seriesOf(p YearPoint, along CurveAxis) (s chart.Series) {
 func shareOfYear(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
 
 // unavailability returns the downtime as a part of the year. A bound alone is no estimate.
-func (p YearPoint) unavailability() plots.Estimate {
-	e := p.downtime()
-	if p.hasOnlyInterval() {
+func unavailability(p answer.YearPoint) plots.Estimate {
+	e := p.Downtime()
+	if p.HasOnlyInterval() {
 		e.Value = math.NaN()
 	}
 	return plots.Estimate{Value: shareOfYear(e.Value), Low: shareOfYear(e.Low), High: shareOfYear(e.High)}
@@ -276,8 +279,8 @@ func (a *curvesArtist) nines(s *chart.Style, title string, lines []curve) plots.
 	if a.downtimeName() != downtimeUnit {
 		q.Label, q.TableLabel, f.Downtime = say("Fulfilled work"), "fulfilled work", say("Unfulfilled per year")
 	}
-	var points [][]YearPoint
-	f.Curve, points = a.curveOf(s, lines, q, YearPoint.unavailability)
+	var points [][]answer.YearPoint
+	f.Curve, points = a.curveOf(s, lines, q, unavailability)
 	shares := estimatedShares(resultsOnLines(lines...))
 	for i, on := range points {
 		more := annotationOf(on, shares)
@@ -293,14 +296,14 @@ func (a *curvesArtist) nines(s *chart.Style, title string, lines []curve) plots.
 }
 
 // annotationOf returns what stands beside the estimates of a line, in the picture or in the table.
-func annotationOf(points []YearPoint, shares []year.Share) (more plots.Annotation) {
+func annotationOf(points []answer.YearPoint, shares []year.Share) (more plots.Annotation) {
 	for _, p := range points {
 		unseen, reference := math.NaN(), math.NaN()
-		verdict := p.cell() // kept only if there is no result: "refused", or empty
+		verdict := pointCell(p) // kept only if there is no result: "refused", or empty
 		if p.Result != nil {
-			unseen, verdict = shareOfYear(p.downtime().High+p.Judged().Omitted.BadMinutes), ""
+			unseen, verdict = shareOfYear(p.Downtime().High+p.Judged().Omitted.BadMinutes), ""
 			if p.Goal > 0 {
-				verdict = standings[p.standing()]
+				verdict = standings[p.Standing()]
 			}
 		}
 		if p.Reference != nil {
@@ -311,7 +314,7 @@ func annotationOf(points []YearPoint, shares []year.Share) (more plots.Annotatio
 	for _, s := range shares { // the other ratios that the scenario reports, such as the share of stale reads
 		line := plots.Line{Name: s.Measure}
 		for _, p := range points {
-			line.Points = append(line.Points, plots.Sample{Y: inPercent(p.estimateOf(s.Measure))})
+			line.Points = append(line.Points, plots.Sample{Y: inPercent(p.EstimateOf(s.Measure))})
 		}
 		more.Shares = append(more.Shares, line)
 	}
@@ -319,12 +322,12 @@ func annotationOf(points []YearPoint, shares []year.Share) (more plots.Annotatio
 }
 
 // explain gives a figure of the availability its title and its caption.
-func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title string, lines []curve, points []YearPoint) {
+func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title string, lines []curve, points []answer.YearPoint) {
 	lead := slices.MinFunc(lines, goalCrossingFirst)
 	lead.axis.With = a.lockstepLabels(s.In(language.English), lead.axis)
 	statesVerdict := title != "" || lead.goal > 0 && lead.axis.Path != ""
 	var caption []string
-	if missing := countOf(points, func(p YearPoint) bool { return p.Coordinates != nil && !p.estimated() }); missing > 0 {
+	if missing := countOf(points, func(p answer.YearPoint) bool { return p.Coordinates != nil && !p.Estimated() }); missing > 0 {
 		caption = append(caption, fmt.Sprintf("Configurations without an estimate leave gaps: %d.", missing))
 	}
 	if title == "" && statesVerdict {
@@ -333,7 +336,7 @@ func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title stri
 	} else {
 		f.Title = cmp.Or(title, s.Language.Format("{1} over a year, by {2}", f.Y.Label, a.axisWords(s, lead.axis)))
 		lead.omitsLoss = a.leadsWithLoss()
-		caption = append(caption, a.answer(lead))
+		caption = append(caption, a.lineAnswer(lead))
 	}
 	for _, v := range lines {
 		v.omitsLoss = a.leadsWithLoss()
@@ -367,7 +370,7 @@ func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title stri
 
 // statement returns a caveat in the language of a figure. inWords finds the names of lines only in English,
 // so for Chinese they are replaced beforehand.
-func (a *curvesArtist) statement(s *chart.Style, axis CurveAxis, c caveat.Caveat) string {
+func (a *curvesArtist) statement(s *chart.Style, axis answer.CurveAxis, c caveat.Caveat) string {
 	if s.Language == language.Chinese {
 		c.Where = slices.Clone(c.Where)
 		for i, name := range c.Where {
@@ -378,12 +381,12 @@ func (a *curvesArtist) statement(s *chart.Style, axis CurveAxis, c caveat.Caveat
 }
 
 // countOf counts the configurations that have some property.
-func countOf(points []YearPoint, is func(YearPoint) bool) int {
+func countOf(points []answer.YearPoint, is func(answer.YearPoint) bool) int {
 	return len(points) - len(slices.DeleteFunc(slices.Clone(points), is))
 }
 
 // axisWords says what an axis varies, as inside a sentence.
-func (a *curvesArtist) axisWords(s *chart.Style, axis CurveAxis) string {
+func (a *curvesArtist) axisWords(s *chart.Style, axis answer.CurveAxis) string {
 	if axis.Path == "" {
 		return s.Language.Format("variant")
 	}
@@ -391,7 +394,7 @@ func (a *curvesArtist) axisWords(s *chart.Style, axis CurveAxis) string {
 }
 
 // lockstepLabels returns the labels of the axes that move with one, unless they are its own.
-func (a *curvesArtist) lockstepLabels(s *chart.Style, axis CurveAxis) (labels []string) {
+func (a *curvesArtist) lockstepLabels(s *chart.Style, axis answer.CurveAxis) (labels []string) {
 	for _, path := range axis.With {
 		if label := s.AxisLabel(path); label != s.AxisLabel(axis.Path) {
 			labels = words.Once(labels, label)
@@ -402,10 +405,10 @@ func (a *curvesArtist) lockstepLabels(s *chart.Style, axis CurveAxis) (labels []
 
 // inWords replaces the keys and the names of lines in sentences of the answer by words. The sentences are
 // English, so these words are too.
-func (a *curvesArtist) inWords(s *chart.Style, axis CurveAxis, text string) string {
+func (a *curvesArtist) inWords(s *chart.Style, axis answer.CurveAxis, text string) string {
 	s = s.In(language.English)
 	var pairs []string
-	for _, other := range a.allAxes() {
+	for _, other := range a.AllAxes() {
 		for _, l := range other.Lines {
 			if l.Name != "" {
 				pairs = append(pairs, `"`+l.Name+`"`, `"`+s.Words(a.seriesOf(a.Points[slices.Max(l.Points)], other))+`"`)

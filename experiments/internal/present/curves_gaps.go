@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim"
@@ -19,12 +21,12 @@ const gapNamesMax, gapReasonsMax = 3, 2
 
 // withGaps adds the paragraph of gaps to the answers for the lines. It comes first if an estimate is missing,
 // because the answers are then incomplete.
-func (c *Curves) withGaps(answers []string) []string {
+func (c curvesView) withGaps(answers []string) []string {
 	gaps := c.gaps()
 	switch {
 	case gaps == "":
 		return answers
-	case slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.NoEstimate }):
+	case slices.ContainsFunc(c.Points, func(p answer.YearPoint) bool { return p.NoEstimate }):
 		return append([]string{gaps}, answers...)
 	}
 	return append(answers, gaps)
@@ -32,14 +34,14 @@ func (c *Curves) withGaps(answers []string) []string {
 
 // gaps returns a paragraph on the configurations without an estimate or with too wide an interval: how many
 // there are, why, and what would help. It is empty if there are none.
-func (c *Curves) gaps() string {
+func (c curvesView) gaps() string {
 	var missing, wide, refusals []string
-	var imprecise []YearPoint
+	var imprecise []answer.YearPoint
 	for _, p := range c.Points {
 		if p.NoEstimate {
-			missing = append(missing, c.shortName(p))
+			missing = append(missing, c.ShortName(p))
 		} else if p.Imprecise != nil {
-			wide = append(wide, c.shortName(p))
+			wide = append(wide, c.ShortName(p))
 		}
 		if p.NoEstimate && p.Result == nil {
 			refusals = words.Once(refusals, words.Capital(p.Refused)+".")
@@ -47,7 +49,7 @@ func (c *Curves) gaps() string {
 			imprecise = append(imprecise, p)
 		}
 	}
-	return paragraph(slices.Concat(
+	return language.Join(slices.Concat(
 		c.countSentence(missing, "no estimate"), firstReasons(refusals),
 		c.countSentence(wide, "a confidence interval wider than half a nine"), imprecisionSentences(imprecise),
 	)...)
@@ -57,14 +59,14 @@ func firstReasons(all []string) []string { return all[:min(len(all), gapReasonsM
 
 // countSentence says how many configurations have something, and names them unless all do. It returns no
 // sentence if there are no names.
-func (c *Curves) countSentence(names []string, what string) []string {
+func (c curvesView) countSentence(names []string, what string) []string {
 	if names == nil {
 		return nil
 	}
 	text := fmt.Sprintf("%d of %s %s %s", len(names), words.Count(len(c.Points), "configuration"), words.Agree(len(names), "has", "have"), what)
 	if len(names) < len(c.Points) {
 		var quoted []string
-		for _, name := range c.shortenToVariants(names) {
+		for _, name := range c.ShortenToVariants(names) {
 			quoted = append(quoted, caveat.QuoteConfiguration(name))
 		}
 		if len(quoted) > gapNamesMax {
@@ -77,7 +79,7 @@ func (c *Curves) countSentence(names []string, what string) []string {
 
 // imprecisionSentences says why the intervals of some configurations are wide, and what would narrow them.
 // It names the budget that the most demanding one needs.
-func imprecisionSentences(points []YearPoint) (sentences []string) {
+func imprecisionSentences(points []answer.YearPoint) (sentences []string) {
 	var needs, trials int64
 	var unknown, hopeless, remedies []string
 	for _, p := range points {

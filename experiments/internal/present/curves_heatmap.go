@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/year"
 	"nines/plots"
@@ -14,22 +16,22 @@ import (
 )
 
 // beyondHeatmap returns the axes for each of whose values there is a heat map.
-func (c *Curves) beyondHeatmap() []experiments.Axis {
-	return studyAxes(slices.Concat(c.Axes[2:], c.VariantAxes))
+func (c curvesView) beyondHeatmap() []experiments.Axis {
+	return answer.StudyAxes(slices.Concat(c.Axes[2:], c.VariantAxes))
 }
 
 // categories returns the axis with evenly spaced values.
-func (a CurveAxis) categories(s *chart.Style) plots.Axis {
+func categories(a answer.CurveAxis, s *chart.Style) plots.Axis {
 	axis, _ := s.Categories(a.Path, a.Values)
 	axis.TableLabel = a.Label
 	for k := range a.Values {
-		axis.Categories[k] = a.valueLabel(k)
+		axis.Categories[k] = a.ValueLabel(k)
 	}
 	return axis
 }
 
 // heatmap draws points that differ in the first two axes: by their verdicts, or without a goal by their nines.
-func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap {
+func (a *curvesArtist) heatmap(s *chart.Style, points []answer.YearPoint) plots.Heatmap {
 	x, y, of := a.Axes[0], a.Axes[1], chart.Series{Variant: points[0].Variant}
 	for _, other := range a.beyondHeatmap() {
 		of.Settings = append(of.Settings, experiments.Setting{Path: other.Path, Text: points[0].Coordinates[other.Path]})
@@ -40,7 +42,7 @@ func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap
 		measure = "unfulfilled minutes a year"
 	}
 	f := plots.Heatmap{
-		Title: "Estimated availability of " + who, X: x.categories(s), Y: y.categories(s), Ordered: x.Places != nil, Measure: measure,
+		Title: "Estimated availability of " + who, X: categories(x, s), Y: categories(y, s), Ordered: x.Places != nil, Measure: measure,
 		Classes: [...]string{"99.999 % or more", "99.99 %", "99.9 %", "less"}, Provenance: a.provenance(),
 	}
 	f.Note = "Numbers: " + a.downtimeName() + " a year"
@@ -49,7 +51,7 @@ func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap
 		if p.Result == nil {
 			continue
 		}
-		e := p.downtime()
+		e := p.Downtime()
 		classes := []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes} // five, four and three nines
 		limits := classes
 		if p.Goal > 0 {
@@ -57,14 +59,14 @@ func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap
 		}
 		cell := plots.Cell{
 			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
-			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value, limits...),
+			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: digits.Rough(e.Value, limits...),
 		}
-		if p.hasOnlyInterval() {
-			cell.Text, e.Value = "< "+rough(e.High, limits...), e.High
+		if p.HasOnlyInterval() {
+			cell.Text, e.Value = "< "+digits.Rough(e.High, limits...), e.High
 		}
 		cell.Class, _ = slices.BinarySearch(classes, e.Value)
 		if p.Goal > 0 {
-			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
+			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.Standing())
 			f.Legend = standingLegend
 			for _, r := range p.Rules {
 				caption = words.Once(caption, "The verdicts include the expectation "+r.Text+".")
@@ -81,3 +83,6 @@ func (a *curvesArtist) heatmap(s *chart.Style, points []YearPoint) plots.Heatmap
 	}
 	return f
 }
+
+// standings are values in nines.csv and map.csv. Scripts may match them, so they must not change.
+var standings = [...]string{"met", "met apart from what was never seen", "undecided", "missed"}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/report"
 	"nines/experiments/year"
@@ -11,11 +12,11 @@ import (
 )
 
 // repairStudy has a precise line, "one", and a line that is flat within its noise and loses data, "three".
-func repairStudy(t *testing.T) *Curves {
+func repairStudy(t *testing.T) *answer.Curves {
 	const study = `  variants: {one: {systems.db.replicas: 1}, three: {}}
   axes: {faults.wear.repair: [5m, 30m, 24h]}
 figures: [{x: faults.wear.repair, y: yield(users), x-label: Mean repair time}]`
-	c, _ := madeUp(t, strings.Replace(curveScenario, "1%", "0.01%", 1)+study, func(i int, p *YearPoint) {
+	c, _ := madeUp(t, strings.Replace(curveScenario, "1%", "0.01%", 1)+study, func(i int, p *answer.YearPoint) {
 		noGoal(i, p)
 		bad := []float64{61, 365, 16966, 5.7, 5.4, 63}[i]
 		p.BadMinutes, p.Modes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}, []year.Mode{{Risk: p.Risks[0]}}
@@ -34,30 +35,30 @@ figures: [{x: faults.wear.repair, y: yield(users), x-label: Mean repair time}]`
 func TestCurvesStateTheirUncertainty(t *testing.T) {
 	c := repairStudy(t)
 	const differs = `For "three" at 1 day: The simulation is outside the tolerance`
-	for want, of := range map[string]*Curves{
+	for want, of := range map[string]*answer.Curves{
 		"about 0.00058 [0.00016, 3.0] times a year":     c,
 		"cannot rule out up to 13 losses a year":        c,
 		`134 minutes for "three" at 30 min`:             c,
 		"96.7743% [96.7741, 96.7745]":                   c,
 		"] for 5 min; it loses":                         c,
 		"63 minutes a year against the formula's 1,607": c,
-		differs: c.Only("three"),
+		differs: c.Only("three").(*answer.Curves),
 	} {
-		if text := toldCurves(of); !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
+		if text := onScreen(of); !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
 			t.Errorf("want %q in:\n%s", want, text)
 		}
 	}
-	if text := toldCurves(c.Only("one")); strings.Contains(text, "tolerance") {
+	if text := onScreen(c.Only("one").(*answer.Curves)); strings.Contains(text, "tolerance") {
 		t.Errorf("the formula fits one machine:\n%s", text)
 	}
-	if note := lossAndExpectationNotes(c.Points[5].OneYear)[0]; !strings.Contains(note, "0.00058 [0.00016, 3.0]") {
+	if note := newYearView(c.Points[5].OneYear, nil, Source{}).lossNote(); !strings.Contains(note, "0.00058 (0.00016 to 3.0)") {
 		t.Errorf("year says %q", note)
 	}
 }
 
 func TestCurvesCaption(t *testing.T) {
 	c := repairStudy(t)
-	drawn := c.Figure()
+	drawn := Figure(c)
 	if drawn.Title != "Availability over a year, by mean repair time" {
 		t.Errorf("the title is %q", drawn.Title)
 	}
@@ -80,7 +81,7 @@ func TestCurvesCaption(t *testing.T) {
 func TestSkippedCountsAreNotNamed(t *testing.T) {
 	c, _ := madeUp(t, curveScenario+"  axes: {systems.db.replicas: [1, 3, 5]}", nil)
 	var ticks []string
-	for _, tick := range pictureOf(t, c.Figure(), plots.SingleColumn).across {
+	for _, tick := range pictureOf(t, Figure(c), plots.SingleColumn).across {
 		ticks = append(ticks, tick.label)
 	}
 	if got := strings.Join(ticks, " "); got != "1 3 5" {

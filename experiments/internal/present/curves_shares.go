@@ -5,14 +5,12 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/report"
 	"nines/experiments/year"
 	"nines/plots"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // This file presents the shares of sweep --year: the ratio measures under measure.report, such as the share
@@ -22,7 +20,7 @@ import (
 const ShareFigure = "share"
 
 // resultsOnLines returns the results of all configurations on the lines.
-func resultsOnLines(lines ...curve) (all []OneYear) {
+func resultsOnLines(lines ...curve) (all []answer.OneYear) {
 	for _, v := range lines {
 		for _, p := range v.points {
 			all = append(all, p.OneYear)
@@ -32,43 +30,20 @@ func resultsOnLines(lines ...curve) (all []OneYear) {
 }
 
 // shareAnswers name the points at which each reported share is lowest and highest.
-func (c *Curves) shareAnswers(lines []curve) (all []string) {
+func (c curvesView) shareAnswers(lines []curve) (all []string) {
 	for _, s := range estimatedShares(resultsOnLines(lines...)) {
-		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.estimateOf(s.Measure) == nil })
-		byShare := func(a, b YearPoint) int {
-			return cmp.Compare(a.estimateOf(s.Measure).Value, b.estimateOf(s.Measure).Value)
+		points := slices.DeleteFunc(slices.Clone(c.Points), func(p answer.YearPoint) bool { return p.EstimateOf(s.Measure) == nil })
+		byShare := func(a, b answer.YearPoint) int {
+			return cmp.Compare(a.EstimateOf(s.Measure).Value, b.EstimateOf(s.Measure).Value)
 		}
-		at := func(p YearPoint) string {
-			return shareCell(p.estimateOf(s.Measure)) + " for " + caveat.QuoteConfiguration(c.shortName(p))
+		at := func(p answer.YearPoint) string {
+			return english.shareCell(p.EstimateOf(s.Measure)).String() + " for " + caveat.QuoteConfiguration(c.ShortName(p))
 		}
 		if low, high := slices.MinFunc(points, byShare), slices.MaxFunc(points, byShare); byShare(low, high) < 0 {
 			all = append(all, s.Measure+" goes from "+at(low)+" to "+at(high)+".")
 		}
 	}
 	return all
-}
-
-// shareTables prints a table for each ratio measure of measure.report. values are the axis indexes that
-// the downtime table shows.
-func (p *Page) shareTables(all []curve, values []int) {
-	const linesPerTable = 2 // fit into 80 columns with their intervals
-	for _, s := range estimatedShares(resultsOnLines(all...)) {
-		p.Verbatim(p.Wrap(s.Measure+" over the year:", p.Style.Width))
-		for lines := range slices.Chunk(all, linesPerTable) {
-			rows := []table.Row{{report.ShortPath(all[0].axis.Path)}}
-			for _, v := range lines {
-				rows[0] = append(rows[0], cmp.Or(v.Name, "share"))
-			}
-			for _, k := range values {
-				row := table.Row{all[0].axis.valueLabel(k)}
-				for _, v := range lines {
-					row = append(row, shareCell(v.points[k].estimateOf(s.Measure)))
-				}
-				rows = append(rows, row)
-			}
-			p.fitTable(rows)
-		}
-	}
 }
 
 // shareCurve draws a reported share along the lines of a figure of the availability.
@@ -81,8 +56,8 @@ func (a *curvesArtist) shareCurve(s *chart.Style, share year.Share, lines []curv
 			}
 		}
 	}
-	f, _ := a.curveOf(s, lines, q, func(p YearPoint) plots.Estimate {
-		e := cmp.Or(p.estimateOf(share.Measure), &noEstimate)
+	f, _ := a.curveOf(s, lines, q, func(p answer.YearPoint) plots.Estimate {
+		e := cmp.Or(p.EstimateOf(share.Measure), &answer.NoEstimate)
 		return plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}
 	})
 	f.Title = cmp.Or(a.asked.Title, s.Language.Format("{1} over a year, by {2}", q.Label, a.axisWords(s, lines[0].axis)))

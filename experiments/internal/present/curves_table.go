@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present/tidy"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -23,11 +24,9 @@ var (
 	ofWork      = yearMeasures{"fulfilled", "unfulfilled", "unfulfilled time"}
 )
 
-var noEstimate = year.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}
-
-// Table returns points.csv. It needs the axes of the study, because the curves keep only those
+// PointsTable returns points.csv. It needs the axes of the study, because the curves keep only those
 // that vary independently. Every configuration has the same measures.
-func (c *Curves) Table(study []experiments.Axis) []byte {
+func PointsTable(c *answer.Curves, study []experiments.Axis) []byte {
 	var hasWork, hasLosses bool
 	var shares []string
 	for _, p := range c.Points {
@@ -39,24 +38,24 @@ func (c *Curves) Table(study []experiments.Axis) []byte {
 	}
 	var points []tidy.Point
 	for _, p := range c.Points {
-		rows := p.downtimeRows(ofResponses)
+		rows := downtimeRows(p, ofResponses)
 		if hasWork {
-			rows = append(rows, p.downtimeRows(ofWork)...)
+			rows = append(rows, downtimeRows(p, ofWork)...)
 		}
-		rows = append(rows, p.allowanceRow())
+		rows = append(rows, allowanceRow(p))
 		if hasLosses {
-			rows = append(rows, p.lossRow())
+			rows = append(rows, lossRow(p))
 		}
 		for _, measure := range shares {
-			rows = append(rows, p.shareRow(measure))
+			rows = append(rows, shareRow(p, measure))
 		}
 		points = append(points, tidy.Point{Variant: p.Variant, Coordinates: p.Coordinates, Rows: rows})
 	}
 	return tidy.Table(study, points)
 }
 
-// row returns a row of the configuration. why is the reason if the estimate has no value.
-func (p YearPoint) row(measure, unit string, e year.Estimate, why string) tidy.Row {
+// measureRow returns a row of the configuration. why is the reason if the estimate has no value.
+func measureRow(p answer.YearPoint, measure, unit string, e year.Estimate, why string) tidy.Row {
 	row := tidy.Row{Measure: measure, Value: e.Value, Low: e.Low, High: e.High, Unit: unit, Reference: math.NaN()}
 	if p.Result != nil {
 		row.N = p.Episodes
@@ -69,24 +68,24 @@ func (p YearPoint) row(measure, unit string, e year.Estimate, why string) tidy.R
 
 // downtimeRows returns the share that was served, the rest, and the rest as a time. The rest is
 // computed from the minutes, because one minus the share would lose the digits of many nines.
-func (p YearPoint) downtimeRows(names yearMeasures) []tidy.Row {
-	share, minutes := noEstimate, noEstimate
+func downtimeRows(p answer.YearPoint, names yearMeasures) []tidy.Row {
+	share, minutes := answer.NoEstimate, answer.NoEstimate
 	if r := p.Result; r != nil {
 		if names == ofWork {
 			r = cmp.Or(r.Fulfilled, r) // without asynchronous work, a response is all there is to complete
 		}
 		share, minutes = r.Availability, r.BadMinutes
 	}
-	if p.hasOnlyInterval() {
+	if p.HasOnlyInterval() {
 		share.Value, minutes.Value = math.NaN(), math.NaN()
 	}
 	const why = "too little was simulated; a larger --budget may help"
 	rows := []tidy.Row{
-		p.row(names.share, tidy.Fraction, share, why),
-		p.row(names.rest, tidy.Fraction, converted(minutes, asShareOfYear), why),
-		p.row(names.time, tidy.SecondsAYear, converted(minutes, asSeconds), why),
+		measureRow(p, names.share, tidy.Fraction, share, why),
+		measureRow(p, names.rest, tidy.Fraction, converted(minutes, asShareOfYear), why),
+		measureRow(p, names.time, tidy.SecondsAYear, converted(minutes, asSeconds), why),
 	}
-	if r := p.Reference; r != nil && isWholeRunMeasure(r.Measure, "fulfilled") == (names == ofWork) {
+	if r := p.Reference; r != nil && answer.IsWholeRunMeasure(r.Measure, "fulfilled") == (names == ofWork) {
 		rows[0].Reference, rows[1].Reference, rows[2].Reference = 1-asShareOfYear(r.BadMinutes), asShareOfYear(r.BadMinutes), asSeconds(r.BadMinutes)
 	}
 	return rows
@@ -101,26 +100,26 @@ func converted(e year.Estimate, convert func(float64) float64) year.Estimate {
 }
 
 // allowanceRow returns the allowance for unobserved failures. It is a bound, so it has no interval.
-func (p YearPoint) allowanceRow() tidy.Row {
-	allowance := noEstimate
+func allowanceRow(p answer.YearPoint) tidy.Row {
+	allowance := answer.NoEstimate
 	if p.Result != nil {
 		allowance.Value = asSeconds(p.Judged().Omitted.BadMinutes)
 	}
-	return p.row("allowance", tidy.SecondsAYear, allowance, "")
+	return measureRow(p, "allowance", tidy.SecondsAYear, allowance, "")
 }
 
-func (p YearPoint) lossRow() tidy.Row {
-	losses := noEstimate
+func lossRow(p answer.YearPoint) tidy.Row {
+	losses := answer.NoEstimate
 	if p.Result != nil && p.LossInterval != nil {
 		losses = *p.LossInterval
 	}
-	return p.row("losses", tidy.PerYear, losses, "nothing keeps data")
+	return measureRow(p, "losses", tidy.PerYear, losses, "nothing keeps data")
 }
 
-func (p YearPoint) shareRow(measure string) tidy.Row {
+func shareRow(p answer.YearPoint, measure string) tidy.Row {
 	i := slices.IndexFunc(p.Shares, func(s year.Share) bool { return s.Measure == measure })
 	if i < 0 {
-		return p.row(measure, tidy.Fraction, noEstimate, "the configuration does not report it")
+		return measureRow(p, measure, tidy.Fraction, answer.NoEstimate, "the configuration does not report it")
 	}
-	return p.row(measure, tidy.Fraction, *cmp.Or(p.Shares[i].Estimate, &noEstimate), p.Shares[i].LeftOut)
+	return measureRow(p, measure, tidy.Fraction, *cmp.Or(p.Shares[i].Estimate, &answer.NoEstimate), p.Shares[i].LeftOut)
 }

@@ -3,6 +3,7 @@ package present
 import (
 	"testing"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/year"
 )
 
@@ -12,10 +13,10 @@ func TestYearlyTableSaysWhereItHasNoEstimate(t *testing.T) {
 	vague := &year.Result{Episodes: 1, BadMinutes: year.Estimate{High: year.Minutes / 2}, Availability: year.Estimate{Value: 1, Low: 0.5, High: 1}}
 	vague.Unknown.What = "a long repair"
 	stale := year.Share{Measure: "stale(users)", Estimate: &year.Estimate{Value: 0.2, Low: 0.1, High: 0.3}}
-	c := Curves{Points: []YearPoint{
-		{OneYear: OneYear{Variant: "a", Result: estimated, Shares: []year.Share{stale}}, Reference: &YearReference{Measure: "yield(users)", BadMinutes: year.Minutes / 1000.0}},
-		{OneYear: OneYear{Variant: "b", Result: vague, Shares: []year.Share{{Measure: stale.Measure, LeftOut: "too rare"}}}},
-		{OneYear: OneYear{Variant: "c"}, Refused: "no rate"},
+	c := answer.Curves{Points: []answer.YearPoint{
+		{OneYear: answer.OneYear{Variant: "a", Result: estimated, Shares: []year.Share{stale}}, Reference: &answer.YearReference{Measure: "yield(users)", BadMinutes: year.Minutes / 1000.0}},
+		{OneYear: answer.OneYear{Variant: "b", Result: vague, Shares: []year.Share{{Measure: stale.Measure, LeftOut: "too rare"}}}},
+		{OneYear: answer.OneYear{Variant: "c"}, Refused: "no rate"},
 	}}
 	const want = `configuration,variant,measure,value,low,high,unit,n,reference,note
 1,a,availability,0.999999,0.999998,1,fraction,7,0.999,
@@ -34,7 +35,7 @@ func TestYearlyTableSaysWhereItHasNoEstimate(t *testing.T) {
 3,c,allowance,,,,s/year,0,,no estimate: no rate
 3,c,stale(users),,,,fraction,0,,no estimate: no rate
 `
-	if got := string(c.Table(nil)); got != want {
+	if got := string(PointsTable(&c, nil)); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }

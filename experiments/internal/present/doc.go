@@ -1,11 +1,22 @@
-// Package present renders results as text, tables and figures.
+// Package present words results, and draws them.
 //
-//	results, registry ──▶ Page ──▶ text
-//	                 └──▶ documents and figures, by file name
+//	answer.Answer ──▶ Document ──▶ package layout ──▶ terminal, HTML, Markdown, the lab
+//	              ├─▶ Figure
+//	              └─▶ JUnit
+//	runs, registry ─▶ Page ──▶ text
 //
 // It opens no file and knows neither flags nor the environment, so a terminal
 // and a browser can share it. The caller says how wide a text may be, and
 // where it goes.
+//
+// # Answers
+//
+// Each answer is worded once, by its view, as a document whose parts have priorities. Whatever decides if a
+// number is fit to show is asked in that one place, or belongs to package answer, which also explains the
+// terms. The files view*.go word one variant's year, for year, review and sweep --year alike.
+//
+// Sentences are made by wording.say, which translates a template before it fills it. Those of find without
+// --most, of hunt and of the curves are English only.
 //
 // # Availability curves
 //
@@ -33,11 +44,6 @@
 //
 // A configuration is shown without its estimate if its confidence interval contains the error
 // budget and extends to ten times the estimate.
-//
-// # Reports of year and review
-//
-// The files view*.go produce the sentences about a design's yearly availability and its review, for
-// a reader who has no manual. The HTML, Markdown and terminal outputs choose from these sentences.
 //
 // # Glossary
 //

@@ -16,36 +16,6 @@ import (
 // meet the goals, Open the cheapest undecided one, and Next the runner-up or the nearest miss. Rivals may
 // meet the goals at a cost indistinguishable from that of Best. stats.Nine prints nine significant digits.
 
-// measuredCost is the JSON form of a find.Price. If Runs is 0, the cost is unknown.
-type measuredCost struct {
-	Low     *float64 `json:"low"` // null: no bound
-	High    *float64 `json:"high"`
-	Runs    int64    `json:"runs"`
-	Rival   bool     `json:"mayCostLessThanBest,omitempty"`
-	Remarks []string `json:"remarks,omitempty"`
-}
-
-func measuredCostOf(p *find.Price) *measuredCost {
-	end := func(x float64) *float64 {
-		if p.N == 0 || math.IsInf(x, 0) {
-			return nil
-		}
-		return &x
-	}
-	return &measuredCost{Low: end(p.Low), High: end(p.High), Runs: p.N, Remarks: p.Remarks}
-}
-
-func (m *measuredCost) restore(cost float64) *find.Price {
-	p := &find.Price{Interval: stats.Interval{Value: cost, Low: math.Inf(-1), High: math.Inf(1), N: m.Runs}, Remarks: m.Remarks}
-	if m.Low != nil {
-		p.Low = *m.Low
-	}
-	if m.High != nil {
-		p.High = *m.High
-	}
-	return p
-}
-
 // costOf prints the cost of a candidate, with its interval if it is measured.
 func costOf(c *find.Candidate) string {
 	p := c.Price

@@ -2,27 +2,27 @@ package present
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/document"
+	"nines/experiments/figures"
 	"nines/experiments/find"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/platform/digits"
+	"nines/experiments/internal/present/chart"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
-	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim/words"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// This file prints the result of nines find. Best is the cheapest design known to meet the goals, Open the
+// This file words the answer of nines find. Best is the cheapest design known to meet the goals, Open the
 // cheapest undecided one, and Next the runner-up or the nearest miss. An Unpriced design has a cost that is
 // not measured yet.
 //
@@ -31,25 +31,69 @@ import (
 // is the margin by which a design too close to call may miss it and still pass. The unit Judgement is the
 // verdict of a consistency check. stats.Nine prints nine significant digits.
 
-// candidatesAndNotes prints the table of candidates and the notes below it.
-func (p *Page) candidatesAndNotes(s *Search) {
+// searchView words the answer of find.
+type searchView struct{ *answer.Search }
+
+func (s searchView) document() layout.Document {
+	verdict := layout.Verdict{Tone: toneOf(s.Verdict()), Headline: s.headline(), Text: leadingCaveats(s.RankedCaveats).In(language.English)}
+	blocks, texts := []layout.Block{verdict, candidatesTable(s.Result)}, s.notes()
+	for i, text := range texts {
+		if !slices.Contains(texts[:i], text) {
+			blocks = append(blocks, layout.Paragraph(text))
+		}
+	}
+	return plain(blocks...)
+}
+
+// headline is the answer in a sentence or two.
+func (s searchView) headline() string {
+	text := findAnswer(s.Result)
+	if c, _ := answer.Chosen(s.Result); c != s.Result.Best && missingCallsSentence(s.Result) == "" {
+		text += " " + cmp.Or(s.Result.Open, c).Why()
+	}
+	for _, c := range append([]*find.Candidate{s.Result.Best, s.Result.Open, s.Result.Next}, s.Result.Candidates...) {
+		if c != nil && c.Collapse != "" {
+			text = strings.TrimSpace(text) + " " + c.NamedCollapse
+			break
+		}
+	}
+	if s.Interrupted {
+		text = english.interrupted() + " " + text
+	}
+	return strings.TrimSpace(text)
+}
+
+// figure draws the goal that decides against the cost.
+func (s searchView) figure() figures.Drawn {
+	f := s.AsStored(MeasureLabel).Figure(s.headline(), find.Options{Cost: s.Cost, Seed: s.Seed})
+	f.Title, f.Provenance.Caveat = addTopCaveat(s.RankedCaveats, f.Title)
+	return figures.Drawn{Name: "frontier", Figure: f}
+}
+
+// MeasureLabel says a measure in words. One that was read from a folder has only those that were stored.
+func MeasureLabel(e experiments.Expression) string {
+	if e.Measure.Name == "" {
+		return e.Measure.Label
+	}
+	return chart.NewStudy(nil, language.English).Style(experiments.Labels{}, experiments.View{}).Measure(e, nil)
+}
+
+// notes returns the texts below the table. Some may be empty or repeated.
+func (s searchView) notes() []string {
 	r := s.Result
-	p.Line("")
-	p.candidates(r)
-	p.Line("")
 	notes := []string{capacitySearchHint(r), runnerUp(r), oneNineMore(r)}
 	if r.Open != nil && s.Interrupted {
 		notes = append(notes, "An interrupted search accepts no design, whatever its estimates are. Let the search finish to get a verdict.")
 	} else if r.Open != nil && !r.Open.Unpriced() {
 		notes = append(notes, whyOpen(r.Answer))
 	}
-	c, _ := Chosen(r)
+	c, _ := answer.Chosen(r)
 	if i := slices.Index(r.Candidates, r.Best); i > 0 {
 		if cheaper := r.Candidates[i-1]; cheaper.Status == find.Missed && cheaper.Why() != "" {
 			notes = append(notes, fmt.Sprintf("%s misses the goal. %s", cheaper.Quoted(), cheaper.Why()))
 		}
 	}
-	shown, places := shownGoals(r.Goals, r.Candidates)
+	shown, places := answer.ShownGoals(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
 		if e.Mode != nil {
 			countsAsyncWork := slices.Contains(places, i) && strings.HasPrefix(r.Goals[i].Text, "fulfilled(")
@@ -65,60 +109,20 @@ func (p *Page) candidatesAndNotes(s *Search) {
 			notes = append(notes, e.Why)
 		}
 	}
-	notes = slices.Concat(notes, assumedNotes(s.Assumed), caveatsBelowTable(s.RankedCaveats), hiddenGoalsNote(r.Goals, places))
+	notes = slices.Concat(notes, english.assumedNotes(s.Assumed), laterCaveats(s.RankedCaveats).Strings(), []string{english.hiddenGoalsNote(len(r.Goals) - len(shown))})
 	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown)})
 	if s.Cost == "" {
 		notes = append(notes, "The cost is the number of machines.")
 	}
-	notes = append(notes, "Ranges are 95% confidence intervals. More: nines explain finding")
-	for i, note := range notes {
-		if note != "" && !slices.Contains(notes[:i], note) {
-			p.Verbatim(p.Wrap(note, p.Style.Width))
-		}
-	}
+	return append(notes, "Ranges are 95% confidence intervals. More: nines explain finding")
 }
 
-const bestFile, nearestFile = "best.yaml", "nearest.yaml"
-
-// Chosen returns the design that is kept as a scenario, and the name of its file.
-func Chosen(r *find.Result) (*find.Candidate, string) {
-	if r.Best == nil {
-		return r.Next, nearestFile
+// hiddenGoalsNote says why so many goals are not shown. It is empty if all are.
+func (w wording) hiddenGoalsNote(hidden int) string {
+	if hidden == 0 {
+		return ""
 	}
-	return r.Best, bestFile
-}
-
-func goalsText(goals []find.Goal) string {
-	var texts []string
-	for _, g := range goals {
-		texts = append(texts, g.Text)
-	}
-	return strings.Join(texts, " and ")
-}
-
-// shownGoals returns the goals to display, and their indexes. It hides a goal on fulfilled that
-// follows the same goal on yield, if both would print the same for every candidate.
-func shownGoals(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goal, places []int) {
-	for i, g := range goals {
-		differs := func(c *find.Candidate) bool {
-			e := c.Estimates
-			return e != nil && (estimateCell(g, e[i]) != estimateCell(g, e[i-1]) || e[i].LongRun != e[i-1].LongRun)
-		}
-		bound, onFulfilled := strings.CutPrefix(g.Text, "fulfilled(")
-		repeatsYield := i > 0 && onFulfilled && goals[i-1].Text == "yield("+bound
-		if !repeatsYield || slices.ContainsFunc(candidates, differs) {
-			shown, places = append(shown, g), append(places, i)
-		}
-	}
-	return shown, places
-}
-
-// hiddenGoalsNote says why some goals are not shown.
-func hiddenGoalsNote(goals []find.Goal, shown []int) []string {
-	if len(shown) == len(goals) {
-		return nil
-	}
-	return []string{"The share of requests completed, including asynchronous work (fulfilled), was also checked. It equals the availability (yield)."}
+	return w.say("The share of requests completed, including asynchronous work (fulfilled), was also checked. It equals the availability (yield).")
 }
 
 func nameWithCost(c *find.Candidate) string {
@@ -127,8 +131,8 @@ func nameWithCost(c *find.Candidate) string {
 
 // findAnswer returns the first sentence of the output: the verdict and the design that it names.
 func findAnswer(r *find.Result) string {
-	shown, _ := shownGoals(r.Goals, r.Candidates)
-	goal := goalsText(shown)
+	shown, _ := answer.ShownGoals(r.Goals, r.Candidates)
+	goal := answer.GoalsText(shown)
 	if r.Narrow { // Best passes only thanks to the Slack
 		goal += ", within the tolerance of --zone,"
 	}
@@ -155,100 +159,7 @@ func missingCallsSentence(r *find.Result) string {
 	if r.Best != nil || r.Open == nil {
 		return ""
 	}
-	return undecidedBecause(judge.NoAllClearWith(r.Open.Caveats))
-}
-
-// candidatesShown is the number of table rows around the chosen design, so that the output fits a
-// screen.
-const candidatesShown = 12
-
-// candidates prints the table. The runner-up and the cheapest undecided design are always included.
-func (p *Page) candidates(r *find.Result) {
-	t, header := report.NewTable(), table.Row{"cost"}
-	for _, label := range r.Candidates[0].Labels() {
-		header = append(header, label)
-	}
-	shown, places := shownGoals(r.Goals, r.Candidates)
-	for _, g := range shown {
-		header = append(header, columnOf(g, shown))
-	}
-	t.AppendHeader(append(header, "goal"))
-	middle := slices.Index(r.Candidates, cmp.Or(r.Best, r.Next))
-	from := max(0, min(middle-candidatesShown/2, len(r.Candidates)-candidatesShown))
-	for i, c := range r.Candidates {
-		nearChosen := i >= from && i < from+candidatesShown
-		namedInText := c == r.Next || c == r.Open
-		if nearChosen || namedInText {
-			t.AppendRow(candidateRow(r, c, places))
-		}
-	}
-	p.Verbatim(t.Render())
-	if more := len(r.Candidates) - t.Length(); more > 0 {
-		p.Line("and %d more in find.json", more)
-	}
-}
-
-// columnOf returns the column heading of a goal. To save width, a pair of yield and fulfilled over
-// several workloads omits their names, which the headline has.
-func columnOf(g find.Goal, all []find.Goal) string {
-	text := g.Expression.Text
-	name, loads, _ := strings.Cut(text, "(")
-	twin := map[string]string{"yield": "fulfilled(", "fulfilled": "yield("}[name] + loads
-	if slices.ContainsFunc(all, func(other find.Goal) bool { return other.Expression.Text == twin }) && strings.Contains(loads, "+") {
-		text = name
-	}
-	if g.Yearly {
-		return text + " over a year"
-	}
-	return text
-}
-
-func candidateRow(r *find.Result, c *find.Candidate, goals []int) table.Row {
-	row := table.Row{costOf(c)}
-	if c.Status == find.Invalid {
-		row[0] = ""
-	}
-	for _, s := range c.Settings {
-		row = append(row, s.Text)
-	}
-	for _, i := range goals {
-		if row = append(row, ""); c.Estimates != nil {
-			row[len(row)-1] = estimateCell(r.Goals[i], c.Estimates[i])
-		}
-	}
-	if c == r.Best {
-		return append(row, "met, best")
-	}
-	return append(row, c.Status)
-}
-
-// estimateCell formats an estimate for the table, with enough digits that rounding never moves it onto
-// or across a limit of the goal.
-func estimateCell(g find.Goal, e find.Estimate) string {
-	i := e.Interval
-	switch rule := g.Expression.Unit() == experiments.Judgement; {
-	case e.LongRun == find.Missed: // the estimate from short runs would contradict the verdict
-		return "missed in the long run"
-	case e.Method == judge.NoValue:
-		return judge.NoValue
-	case g.Yearly:
-		return formatAvailability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High}, g.Limits()...)
-	case rule && i.Value > 0:
-		return "violated"
-	case rule:
-		return "no violation found"
-	}
-	m := run.Metric{Expression: g.Expression, Interval: i, Runs: max(1, i.N), Computed: e.Computed, Exact: i.Low == i.High, Limits: g.Limits()}
-	return report.ScaleFor(m).Metric(m)
-}
-
-// hasDifference reports whether the difference between the runner-up and the best design can be
-// shown. Mean times between failures have none, because they are compared by a ratio.
-func hasDifference(r *find.Result) bool {
-	d := r.Difference
-	estimated := r.Best != nil && r.Next != nil && d.High-d.Low < math.Inf(1)
-	const meanTimeBetweenEvents = experiments.Between
-	return estimated && r.Goals[0].Expression.Unit() != meanTimeBetweenEvents
+	return english.undecidedBecause(judge.NoAllClearWith(r.Open.Caveats))
 }
 
 // runnerUp returns the note that compares the next design with the best, in the first goal's
@@ -266,13 +177,13 @@ func runnerUp(r *find.Result) string {
 		d.Value, d.Low, d.High, way = -d.Value, 0-d.High, 0-d.Low, 1 // 0-x avoids printing -0
 	}
 	switch {
-	case !hasDifference(r):
+	case !answer.HasDifference(r):
 		return text
 	case d.Low == 0 && d.High == 0:
 		return text + " Runs with the same requests and faults showed no difference."
 	case g.Yearly:
 		bad := year.Estimate{Value: d.Value * year.Minutes, Low: d.Low * year.Minutes, High: d.High * year.Minutes}
-		text += fmt.Sprintf(" Under the same faults it has %s %s minutes of downtime a year", formatEstimate(bad), [...]string{"fewer", "more"}[way])
+		text += fmt.Sprintf(" Under the same faults it has %s %s minutes of downtime a year", answer.FormatEstimate(bad), [...]string{"fewer", "more"}[way])
 	default:
 		c, half := report.ScaleOf(g.Expression, d.High).Differences(), report.Half(d)
 		its := "With the same requests and faults, its"
@@ -328,7 +239,7 @@ func whyOpen(a find.Answer) string {
 		g := a.Goals[i]
 		onlyUnsampledRisk := e.Low > g.Value && e.Low-e.Unseen < g.Value
 		if g.Yearly && onlyUnsampledRisk {
-			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open.Quoted(), rough(e.Unseen*year.Minutes))
+			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open.Quoted(), digits.Rough(e.Unseen*year.Minutes))
 		}
 	}
 	return "A larger --budget may decide it. A verdict needs a higher confidence level than the table's 95%, because the search makes many comparisons."
@@ -353,24 +264,14 @@ func zones(goals []find.Goal) string {
 	return "Tolerance (--zone): " + words.List(ends, "and") + " may pass, unless the design is shown to miss the goal."
 }
 
-// rejectionReason says in one line why a candidate is invalid or refused.
-func rejectionReason(c *find.Candidate) string {
-	if all, ok := errors.AsType[*document.Errors](c.Err); ok {
-		return all.List[0].Message
-	} else if c.Err != nil {
-		return c.Err.Error()
-	}
-	return ""
-}
-
 // leftOut returns one note for each distinct reason why candidates are invalid or refused.
 func leftOut(r *find.Result) (notes []string) {
 	count := make(map[string]int64)
 	for _, c := range r.Candidates {
-		count[rejectionReason(c)]++
+		count[answer.RejectionReason(c)]++
 	}
 	for _, c := range r.Candidates {
-		why, who := rejectionReason(c), c.Quoted()+" is"
+		why, who := answer.RejectionReason(c), c.Quoted()+" is"
 		if count[why] > 1 {
 			who = fmt.Sprintf("%s and %d more are", c.Quoted(), count[why]-1)
 		}
@@ -379,4 +280,20 @@ func leftOut(r *find.Result) (notes []string) {
 		}
 	}
 	return notes
+}
+
+// capacitySearchHint returns a hint to use --most if the search varies the amount of load, and otherwise
+// "".
+func capacitySearchHint(r *find.Result) string {
+	if r.Candidates[0].Price != nil { // a measured cost may grow with the load
+		return ""
+	}
+	for _, s := range r.Candidates[0].Settings {
+		// An open-loop request rate, or a number of closed-loop clients.
+		isAmount := strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")
+		if strings.HasPrefix(s.Path, "load.") && isAmount {
+			return "This search minimises cost; it does not maximise load. To find the highest load, use --most " + s.Path + " instead of --vary."
+		}
+	}
+	return ""
 }

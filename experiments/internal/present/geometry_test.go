@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/figures"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/report"
@@ -145,10 +146,10 @@ func randomSweep(t *testing.T, r *rand.Rand, l language.Language) (figures.Drawn
 func randomYear(t *testing.T, r *rand.Rand, l language.Language) (figures.Drawn, []datum) {
 	file := randomStudy(t, r, "yield(users)", "")
 	share, goal := randomShare(r), []float64{0, 0, 0.999, 0.99999}[r.IntN(4)]
-	var points []YearPoint
+	var points []answer.YearPoint
 	data := dataOf(file, func(i int) float64 {
 		at, s := file.Points[i], share()
-		p := YearPoint{OneYear: OneYear{Variant: at.Variant}, Coordinates: report.NewCoordinates(at.Coordinates)}
+		p := answer.YearPoint{OneYear: answer.OneYear{Variant: at.Variant}, Coordinates: report.NewCoordinates(at.Coordinates)}
 		bad := (1 - s) * year.Minutes
 		p.Result = &year.Result{Goal: goal, Budget: (1 - goal) * year.Minutes, BadMinutes: year.Estimate{Value: bad, Low: 0.9 * bad, High: 1.1*bad + 0.01}}
 		p.Omitted.BadMinutes = 20
@@ -158,7 +159,7 @@ func randomYear(t *testing.T, r *rand.Rand, l language.Language) (figures.Drawn,
 		points = append(points, p)
 		return s
 	})
-	drawn, _ := NewCurves(file, points).Figures(Source{File: file, Language: l}, experiments.Figure{Title: "Title"})
+	drawn, _ := CurveFigures(answer.NewCurves(file, points, DescribeAxis), Source{File: file, Language: l}, experiments.Figure{Title: "Title"})
 	return drawn[0], data
 }
 

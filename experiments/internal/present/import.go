@@ -79,7 +79,7 @@ func (m *Imported) Headline() string {
 	case m.Status == importer.Fits:
 		return text + "At the traced load and without faults, it fits the " + traces + "."
 	case m.Status == importer.Differs:
-		return text + "It does not fit the " + traces + " at " + listUpTo(misses, namesInSentence) + "."
+		return text + "It does not fit the " + traces + " at " + english.upTo(misses, namesInSentence) + "."
 	case len(m.Fit) == 0:
 		return text + "No traced request could be compared with it."
 	default:
@@ -234,7 +234,7 @@ func (m *Imported) guessed() (all []string) {
 	}
 	for _, key := range order {
 		if all = append(all, key); owners[key] != nil {
-			all[len(all)-1] += " of " + listUpTo(words.Quoted(owners[key]), namesInAside)
+			all[len(all)-1] += " of " + english.upTo(words.Quoted(owners[key]), namesInAside)
 		}
 	}
 	return all

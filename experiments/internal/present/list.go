@@ -140,10 +140,12 @@ func (p *Page) list(heading string, all []Subject) {
 	p.section(heading, rows)
 }
 
-// names prints the names alone.
+// names prints the names of some subjects below a heading, or nothing if there are none.
 func (p *Page) names(heading string, all []Subject) {
+	const indent = "  "
 	if len(all) > 0 {
-		p.section(heading, []table.Row{{"", namesOf(all)}})
+		p.Heading(heading)
+		p.Line("%s%s\n", indent, strings.ReplaceAll(p.Wrap(namesOf(all), p.Style.Width-len(indent)), "\n", "\n"+indent))
 	}
 }
 

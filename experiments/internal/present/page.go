@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/report"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -145,14 +146,11 @@ func (p *Page) block(of kind, lines []string) {
 	}
 }
 
-// bound is a percent sign after a no-break space, so that wrapping keeps it with its number.
-const bound = "\u00a0%"
-
 // Wrap collapses white space and breaks the text into lines no wider than columns.
-func (p *Page) Wrap(words string, columns int) string {
-	words = strings.ReplaceAll(strings.Join(strings.Fields(words), " "), " %", bound)
-	return strings.ReplaceAll(p.Language.Wrap(words, columns), bound, " %")
-}
+func (p *Page) Wrap(words string, columns int) string { return layout.Wrap(p.Language, words, columns) }
+
+// Tell prints a document.
+func (p *Page) Tell(d layout.Document) { p.WriteString(d.Text(p.Style)) }
 
 // A definition is a term and its meaning, separated by at least two spaces. A continuation is an
 // indented line that extends the meaning.
@@ -179,55 +177,25 @@ func definitions(lines []string) (rows []table.Row) {
 	return rows
 }
 
-// roomLeast is the narrowest readable width of a table's last column. With less room, each last cell is
-// printed below its row.
-const roomLeast = 20
-
 // Table prints rows whose last column is wrapped where the terminal ends.
 func (p *Page) Table(header table.Row, rows []table.Row) {
 	if p.markdownLevel > 0 {
 		p.markdownTable(header, rows)
 		return
 	}
-	last := len(rows[0]) - 1
-	room := p.Style.Width
-	for column := range last {
-		room -= widest(append(rows[:len(rows):len(rows)], header), column) + 2
+	t := layout.Table{Columns: make([]layout.Column, len(rows[0]))}
+	for i, title := range header {
+		t.Columns[i].Title = fmt.Sprint(title)
 	}
-	if room < min(roomLeast, widest(rows, last)) {
-		p.stacked(rows)
-		return
-	}
-	t := report.NewTable()
-	if header != nil {
-		t.AppendHeader(header)
-	}
-	t.AppendRows(rows)
-	t.SetColumnConfigs([]table.ColumnConfig{{Number: last + 1, WidthMax: room, WidthMaxEnforcer: p.Language.Wrap}})
-	p.Verbatim(t.Render())
-}
-
-// widest returns the display width of the widest cell in a column.
-func widest(rows []table.Row, column int) (columns int) {
+	t.Columns[len(t.Columns)-1].Holds = layout.Words
 	for _, row := range rows {
-		if column < len(row) {
-			columns = max(columns, text.StringWidthWithoutEscSequences(fmt.Sprint(row[column])))
+		cells := make([]layout.Cell, len(t.Columns))
+		for i, cell := range row {
+			cells[i].Text = fmt.Sprint(cell)
 		}
+		t.Add(cells...)
 	}
-	return columns
-}
-
-// stacked prints each row with its last cell below the others.
-func (p *Page) stacked(rows []table.Row) {
-	for _, row := range rows {
-		last := len(row) - 1
-		var cells []string
-		for _, cell := range row[:last] {
-			cells = append(cells, fmt.Sprint(cell))
-		}
-		p.Line("%s", strings.Join(cells, "  "))
-		for line := range strings.SplitSeq(p.Wrap(fmt.Sprint(row[last]), p.Style.Width-4), "\n") {
-			p.Line("    %s", line)
-		}
-	}
+	d := plain(t)
+	d.Language = p.Language
+	p.Tell(d)
 }

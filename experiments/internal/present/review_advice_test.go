@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/year"
@@ -20,17 +21,17 @@ func TestAReviewNamesWhatItsAnswersRestOn(t *testing.T) {
 	first.Drawbacks = []remedy.Drawback{{Kind: remedy.NeedsFailover, Of: "db"}, {Kind: remedy.NeedsFailover, Of: "kv"}}
 	r.Advice.Rejected[0].Saves.Value = -211
 	r.Capacity.Bottleneck.System, r.Capacity.Bottleneck.Tenant = "h", "web"
-	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
+	for _, text := range [][]byte{Document(r, src).HTML(), []byte(onScreen(r))} {
 		demandInOrder(t, visible(text), `System "db" loses acknowledged data`, `3 hosts; run "web", "db" and "kv" on each host`,
 			`automatic failover for "db" and "kv"`, "can lose the latest writes", `shared cores of "web" on "h"`, "as many cores as the largest")
 	}
-	demandInOrder(t, visible(r.Page(src)), "-211", "It added downtime")
+	demandInOrder(t, visible(Document(r, src).HTML()), "-211", "It added downtime")
 
 	r.Modes[1].LostIn = []string{"db", "kv"}
 	r.Qualify(src.File)
-	demandInOrder(t, visible(r.Page(src)), `One of the systems "db", "kv" loses`)
-	v := r.view(language.Chinese)
-	if text := v.opening() + v.remedy(*first).Title + v.bottleneck(); regexp.MustCompile(`loses|host|shared`).MatchString(text) {
+	demandInOrder(t, visible(Document(r, src).HTML()), `One of the systems "db", "kv" loses`)
+	v := newReviewView(r, Source{Language: language.Chinese})
+	if text := v.opening() + v.remedy(*first).Title + v.capacity(); regexp.MustCompile(`loses|host|shared`).MatchString(text) {
 		t.Errorf("not translated: %s", text)
 	}
 }
@@ -41,39 +42,35 @@ func TestAPartialEstimateIsNotCalledTheDowntime(t *testing.T) {
 	demandInOrder(t, visible([]byte(onScreen(r))), "Availability is only known to be", "simulated so far")
 }
 
+func nearestBreakEven(r *answer.Review) func(language.Language) string {
+	return viewed(r.OneYear, func(v yearView) string { return v.breakEvenNotes()[0] })
+}
+
 func TestAnUncertainBreakEvenIsARange(t *testing.T) {
 	r, src := shopReview(t)
-	demandInOrder(t, visible(r.Page(src)), "Break-even rate", " 0.50 times as often")
+	demandInOrder(t, visible(Document(r, src).HTML()), "Break-even rate", " 0.50 times as often")
 	r.Flips[0].Margin = 1.5
-	demandInOrder(t, visible(r.Page(src)), "Break-even rate", "0.25 to 0.50 times as often")
-	note := sensitivityNotes(r.OneYear)[0]
-	demandInOrder(t, note, `"wear" occurs 1.5 to 3.0 times a year instead of 6.0`)
-	if language.Chinese.Text(note) == note {
-		t.Errorf("not translated: %s", note)
-	}
+	demandInOrder(t, visible(Document(r, src).HTML()), "Break-even rate", "0.25 to 0.50 times as often")
+	saysInBoth(t, nearestBreakEven(r), `"wear" occurs 1.5 to 3 times a year instead of 6`)
 	r.Flips[0].Margin = r.Flips[0].At
-	demandInOrder(t, visible(r.Page(src)), "or less often", "0 to 0.50 times as often")
+	demandInOrder(t, visible(Document(r, src).HTML()), "or less often", "0 to 0.50 times as often")
 }
 
 func TestAnUncertainShareOfCommonCausesIsARange(t *testing.T) {
 	r, src := shopReview(t)
 	r.Flips = []year.Flip{{Fault: "wear", Input: "together", Now: 0.01, At: 0.4, Margin: 0.3}}
-	demandInOrder(t, sensitivityNotes(r.OneYear)[0], "together: 10% to 40% instead of 1.0%")
-	demandInOrder(t, visible(r.Page(src)), "10% to 40% of failures also hitting")
+	saysInBoth(t, nearestBreakEven(r), "together: 10% to 40% instead of 1%")
+	demandInOrder(t, visible(Document(r, src).HTML()), "10% to 40% of failures also hitting")
 }
 
 func TestAPossibleBreakEvenComesFirstIfItIsNearer(t *testing.T) {
 	r, src := shopReview(t)
 	r.PossibleFlips = []year.Flip{{Fault: "wear", Input: "perYear", Now: 6, At: 60}}
 	r.Flips = []year.Flip{{Fault: "other", Input: "perYear", Now: 1, At: 50}}
-	note := sensitivityNotes(r.OneYear)[0]
-	demandInOrder(t, note, "not simulated", `"wear" occurs over 60 times a year instead of 6.0`)
-	if language.Chinese.Text(note) == note {
-		t.Errorf("not translated: %s", note)
-	}
-	demandInOrder(t, visible(r.Page(src)), "Break-even rate", "or more often")
+	saysInBoth(t, nearestBreakEven(r), `not simulated may exceed the error budget if "wear" occurs over 60 times a year instead of 6`)
+	demandInOrder(t, visible(Document(r, src).HTML()), "Break-even rate", "or more often")
 	r.Flips[0].At = 5
-	demandInOrder(t, sensitivityNotes(r.OneYear)[0], `"other"`)
+	saysInBoth(t, nearestBreakEven(r), `"other"`)
 }
 
 func TestAMetGoalDoesNotRuleOutDataLoss(t *testing.T) {

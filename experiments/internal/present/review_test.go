@@ -3,8 +3,6 @@ package present
 import (
 	"encoding/xml"
 	"html"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,6 +11,7 @@ import (
 
 	"nines/experiments/decode"
 	"nines/experiments/find"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
@@ -47,17 +46,17 @@ func fourNines(minutes float64) *year.Result {
 	return r
 }
 
-func shopYear() OneYear {
+func shopYear() answer.OneYear {
 	db, zone := triedMode("wear", 240), triedMode("zone", 60)
 	db.Cause.Fault, db.System, db.Sole, db.Failing = "wear", "db", true, 1
 	zone.Cause.Fault, zone.PerYear, zone.Failing, zone.Losses, zone.LostIn = "zone", 0.5, 1, 0.5, []string{"db"}
 	r := fourNines(300)
 	r.Modes = []year.Mode{db, zone, untriedMode("wear and zone at once", true, 3)}
 	r.Losses, r.LossInterval, r.Caveats = 0.5, new(around(0.5)), caveat.Of(caveat.NoFailureRate, []string{"pay"})
-	return OneYear{Result: r, SkippedRules: []string{"linearizable(db)"}, Flips: []year.Flip{{Fault: "wear", Input: "perYear", Now: 6, At: 3}}}
+	return answer.OneYear{Result: r, SkippedRules: []string{"linearizable(db)"}, Flips: []year.Flip{{Fault: "wear", Input: "perYear", Now: 6, At: 3}}}
 }
 
-func shopReview(t *testing.T) (*Review, Source) {
+func shopReview(t *testing.T) (*answer.Review, Source) {
 	t.Helper()
 	file, err := decode.File("shop", []byte(reviewedShop), nil, systems.Builtin())
 	if err != nil {
@@ -68,14 +67,14 @@ func shopReview(t *testing.T) (*Review, Source) {
 		Edits:     []remedy.Edit{{Path: "systems.db.replicas", From: "{a: 1}", To: "{a: 1, b: 1}"}},
 		Drawbacks: []remedy.Drawback{{Kind: remedy.FalseFailovers, Of: "db", After: 30}},
 	}
-	r := &Review{OneYear: shopYear(), Load: 50, Capacity: new(Capacity), Advice: remedy.Advice{
+	r := &answer.Review{OneYear: shopYear(), Load: 50, Capacity: new(answer.Capacity), Advice: remedy.Advice{
 		Status: remedy.ReachesGoal, Remedies: []remedy.Remedy{replicate}, Improved: fourNines(10),
 		Rejected: []remedy.Remedy{{Changes: []remedy.Change{{Title: "Grow"}}, Rejection: remedy.SavesLittle}},
 	}}
-	at := func(load string, status find.Status) *probe {
-		return &probe{candidate: candidate{Settings: map[string]string{"load.users.open": load}, Status: status}}
+	at := func(load string, status find.Status) *answer.Probe {
+		return &answer.Probe{Candidate: answer.Candidate{Settings: map[string]string{"load.users.open": load}, Status: status}}
 	}
-	r.Capacity.limit = limit{
+	r.Capacity.Limit = answer.Limit{
 		Path: "load.users.open", Unit: "/s", Status: find.Undecided, Best: at("150/s", find.Met), Next: at("200/s", find.Missed),
 		Bottleneck: &find.Resource{System: "web", Kind: "cores", Utilisation: 0.8},
 	}
@@ -102,7 +101,7 @@ func demandInOrder(t *testing.T, text string, parts ...string) {
 
 func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 	r, src := shopReview(t)
-	page := visible(r.Page(src))
+	page := visible(Document(r, src).HTML())
 	demandInOrder(t, page,
 		"misses its goal of 99.99%", "99.943%", "300 min", "Error budget 53 min", `incidents in "db"`,
 		`Crashes of the only machine of "db": 240`, `Outages of site "a": 60`, "First step Replicate",
@@ -110,7 +109,7 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 		`nines added the load balancers of "web"`, `the only machine of "db" and site "a".`,
 		"What to change first", "290 minutes a year (261 to 319)", "Adds 1 machine", "unnecessary failover", "+ systems.db.replicas: {a: 1, b: 1}",
 		"99.9981%", "That meets the goal", "Grow", "saves nothing",
-		"Failure modes", "all requests fail for 2 h", "none seen", "not simulated at most 3.0 not simulated",
+		"Failure modes", "all requests fail for 2 h", "none seen", "no trial at most 3.0 not simulated",
 		"Capacity", "between 150/s and 200/s; today's load is 50/s", `cores of "web", 80%`,
 		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", `web.balancer and site "b"`,
 		"within 1s", `Failures that begin in "pay"`, "kind: postgres",
@@ -118,7 +117,7 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 	if jargon := regexp.MustCompile(`bad minute|episode`).FindString(page); jargon != "" {
 		t.Errorf("the page says %q", jargon)
 	}
-	ofYear := visible(r.years().Page(src))
+	ofYear := visible(Document(r.AsYears(), src).HTML())
 	demandInOrder(t, ofYear, "misses its goal", "Architecture", "Failure modes", "Assumptions", `Failures that begin in "pay"`)
 	if strings.Contains(ofYear, "What to change") || strings.Contains(ofYear, "Capacity") {
 		t.Error(ofYear)
@@ -141,22 +140,21 @@ func TestAdviceSaysWhyItEnds(t *testing.T) {
 	} {
 		r, src := shopReview(t)
 		r.Advice = advice
-		for _, text := range []string{visible(r.Page(src)), string(r.Markdown(src)), visible([]byte(onScreen(r)))} {
+		for _, text := range []string{visible(Document(r, src).HTML()), string(Document(r, src).Markdown()), visible([]byte(onScreen(r)))} {
 			demandInOrder(t, text, want)
 		}
 	}
 }
 
-func onScreen(r *Review) string {
-	p := NewPage(nil, report.Style{Width: 80}, "nines")
-	r.Tell(p)
-	return p.String()
+// onScreen returns an answer as a terminal of 80 columns shows it.
+func onScreen(a answer.Answer) string {
+	return Document(a, Source{}).Text(report.Style{Width: 80, Unicode: true})
 }
 
 func TestADesignThatMeetsItsGoalKeepsItsSinglePoints(t *testing.T) {
 	r, src := shopReview(t)
 	r.Goal, r.Budget, r.Met, r.Missed, r.Advice = 0.99, 5259.6, true, false, remedy.Advice{Status: remedy.NotNeeded}
-	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
+	for _, text := range [][]byte{Document(r, src).HTML(), []byte(onScreen(r))} {
 		demandInOrder(t, visible(text), "meets its goal of 99%", "Nothing needs to change", `of failure: the only machine of "db"`)
 	}
 }
@@ -187,31 +185,31 @@ func TestOneMachineOfSeveralCanBeASinglePoint(t *testing.T) {
 	r, src := shopReview(t)
 	r.Met, r.Missed, r.Advice = true, false, remedy.Advice{Status: remedy.NotNeeded}
 	r.Modes[0].Sole, r.Modes[0].Failing, r.Modes[0].SinglePoints = false, 0.4, map[string]float64{"db.1": 1, "db.2": 0.2}
-	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
+	for _, text := range [][]byte{Document(r, src).HTML(), []byte(onScreen(r))} {
 		demandInOrder(t, visible(text), "Single points of failure: machine db.1", "machine db.2 (for 20% of the requests)")
 	}
 	if got := r.SinglePoints(); !slices.Equal(got, []string{"db"}) {
 		t.Errorf("the marked systems are %v", got)
 	}
 	r.Modes, r.Modes[0].SinglePoints = r.Modes[:1], nil
-	demandInOrder(t, visible(r.Page(src)), "requests keep failing until the repair")
+	demandInOrder(t, visible(Document(r, src).HTML()), "requests keep failing until the repair")
 }
 
 func TestALossWithoutARateIsNotDenied(t *testing.T) {
 	r, src := shopReview(t)
 	r.Losses, r.Modes[1].Losses = 0, 0
-	demandInOrder(t, visible(r.Page(src)), `Data loss seen in "db"`)
+	demandInOrder(t, visible(Document(r, src).HTML()), `Data loss seen in "db"`)
 }
 
 func TestAReviewFitsAScreen(t *testing.T) {
 	for _, variants := range []int{1, 3, 30} {
-		var each []*Review
+		var each []*answer.Review
 		for i := range variants {
 			r, _ := shopReview(t)
 			r.Variant, r.Advice.Remedies = "v"+strconv.Itoa(i), slices.Repeat(r.Advice.Remedies, 9)
 			each = append(each, r)
 		}
-		text := onScreen(Reviews(each))
+		text := onScreen(answer.Reviews(each))
 		if strings.Count(text, "\n") > reviewLines || regexp.MustCompile(`.{81}`).MatchString(text) {
 			t.Errorf("too large:\n%s", text)
 		}
@@ -232,13 +230,14 @@ func TestTheRowsOfModesAddUp(t *testing.T) {
 	}
 	y.Modes[20].Losses = 0.25
 	var minutes, losses float64
-	rows := newYearView(y, nil, language.English).modeRows(4)
-	for _, m := range rows {
-		minutes, losses = minutes+m.BadMinutes.Value, losses+m.Losses
+	for _, row := range english.yearRows(y.Result) {
+		minutes, losses = minutes+row.BadMinutes.Value, losses+row.Losses
 	}
-	if minutes != 360 || losses != 0.75 || len(rows) != 7 {
-		t.Errorf("%v minutes and %v losses in %d rows", minutes, losses, len(rows))
+	if minutes != 360 || losses != 0.75 {
+		t.Errorf("%v minutes and %v losses", minutes, losses)
 	}
+	// The mode that loses data is named below its sum, also in a summary.
+	demandInOrder(t, string(Document(&answer.AllYears{OneYear: y}, Source{}).Markdown()), "30 other modes", "0.25 a year", "&emsp; small", "0.25 a year", "all faults")
 }
 
 func TestNamesStayTextInAReview(t *testing.T) {
@@ -247,9 +246,9 @@ func TestNamesStayTextInAReview(t *testing.T) {
 	src.File.Title, src.File.Variants[0].Name, r.Variant, r.Modes[0].RiskName = name, name, name, name
 	r.Advice.Remedies[0].Changes[0].Title = name
 	for _, src.Language = range []language.Language{language.English, language.Chinese} {
-		page := r.Page(src)
+		page := Document(r, src).HTML()
 		demandInOrder(t, visible(page), slices.Repeat([]string{name}, 6)...)
-		if all := string(page) + string(r.Markdown(src)); strings.Contains(all, "<u>") {
+		if all := string(page) + string(Document(r, src).Markdown()); strings.Contains(all, "<u>") {
 			t.Error(all)
 		}
 	}
@@ -258,54 +257,37 @@ func TestNamesStayTextInAReview(t *testing.T) {
 			Name string `xml:"name,attr"`
 		} `xml:"testsuite"`
 	}
-	if err := xml.Unmarshal(r.Expectations().JUnit(), &junit); err != nil || !strings.HasSuffix(junit.Suite.Name, name) {
+	if err := xml.Unmarshal(JUnit(r).JUnit(), &junit); err != nil || !strings.HasSuffix(junit.Suite.Name, name) {
 		t.Error(err, junit)
 	}
 }
 
-func TestEachFormatIsTranslated(t *testing.T) {
-	files, _ := filepath.Glob("*.go") // the pattern is well formed
-	said, values, count := regexp.MustCompile("(?:\\b[vw]|\\})\\.say\\((\"[^\"]*\"|`[^`]*`)"), strings.Fields("a b c d e f"), 0
-	for _, file := range files {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, match := range said.FindAllSubmatch(source, -1) {
-			format := string(match[1][1 : len(match[1])-1])
-			if count++; language.Chinese.Format(format, values...) == language.English.Format(format, values...) {
-				t.Errorf("the section [format] of zh lacks:\n< %s", format)
-			}
-		}
-	}
-	if count == 0 {
-		t.Error("no format was found")
-	}
+func TestAReviewHasNoEnglishInChinese(t *testing.T) {
 	r, src := shopReview(t)
 	src.Language = language.Chinese
-	demandInOrder(t, visible(r.Page(src)), "主要原因 db 唯一的机器")
-	if english := regexp.MustCompile(`.{0,40}\b(the|of|is|and|minutes)\b.{0,40}`).FindString(visible(r.Page(src))); english != "" {
+	demandInOrder(t, visible(Document(r, src).HTML()), "主要原因 db 唯一的机器")
+	if english := regexp.MustCompile(`.{0,40}\b(the|of|is|and|minutes)\b.{0,40}`).FindString(visible(Document(r, src).HTML())); english != "" {
 		t.Error(english)
 	}
 }
 
 func TestAStoredReviewOpensUnlessItIsDamaged(t *testing.T) {
-	reopen := func(r *Review) (*Review, error) {
-		return ReadReview(func(string) ([]byte, error) { return report.Encode(r), nil })
+	reopen := func(r *answer.Review) (*answer.Review, error) {
+		return answer.ReadReview(func(string) ([]byte, error) { return report.Encode(r), nil })
 	}
 	r, _ := shopReview(t)
 	if again, err := reopen(r); err != nil || onScreen(again) != onScreen(r) {
 		t.Fatal(err, again)
 	}
-	for want, damage := range map[string]func(*Review){
-		"it lacks":              func(r *Review) { r.Result = nil },
-		"calls a goal met":      func(r *Review) { r.Met = true },
-		"a variant is not":      func(r *Review) { r.Variants = []*Review{nil} },
-		"has no risks":          func(r *Review) { r.Variants = []*Review{{}} },
-		"have no status":        func(r *Review) { r.Advice.Status = "" },
-		"changes nothing":       func(r *Review) { r.Advice.Remedies[0].Changes = nil },
-		"changes meet the goal": func(r *Review) { r.Advice.Improved.BadMinutes = around(100) },
-		"use a newer nines":     func(r *Review) { r.Format = Format + 1 },
+	for want, damage := range map[string]func(*answer.Review){
+		"it lacks":              func(r *answer.Review) { r.Result = nil },
+		"calls a goal met":      func(r *answer.Review) { r.Met = true },
+		"a variant is not":      func(r *answer.Review) { r.Variants = []*answer.Review{nil} },
+		"has no risks":          func(r *answer.Review) { r.Variants = []*answer.Review{{}} },
+		"have no status":        func(r *answer.Review) { r.Advice.Status = "" },
+		"changes nothing":       func(r *answer.Review) { r.Advice.Remedies[0].Changes = nil },
+		"changes meet the goal": func(r *answer.Review) { r.Advice.Improved.BadMinutes = around(100) },
+		"use a newer nines":     func(r *answer.Review) { r.Format = answer.Format + 1 },
 	} {
 		r, _ := shopReview(t)
 		damage(r)

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/results"
@@ -155,4 +156,16 @@ func notability(s *results.Stored, i int) (text string, rank int) {
 		}
 	}
 	return text, rank
+}
+
+// Story prints the timeline of a run.
+func (p *Page) Story(story []trace.Sentence) { p.Tell(plain(storyTable(story))) }
+
+// storyTable has each sentence of a timeline beside its simulated time.
+func storyTable(story []trace.Sentence) layout.Table {
+	t := layout.Table{Columns: []layout.Column{{}, {Holds: layout.Words}}}
+	for _, sentence := range story {
+		t.Add(layout.Cell{Text: "  " + sentence.Time()}, layout.Cell{Text: trace.Printable(sentence.Text)})
+	}
+	return t
 }

@@ -11,10 +11,6 @@ import (
 	"nines/plots"
 )
 
-// This file draws the result of nines spof. A spof.Loss is one simulated failure, and its Cost is the share
-// of requests that the worst-affected workload loses. A Fragile failure leaves the system at risk of
-// overload collapse. Baselines is set only if there are several workloads.
-
 // drawnOutcomes maps the outcomes in losses.csv to the words that the figure shows.
 var drawnOutcomes = map[string]string{
 	string(spof.Stops):    "lasting outage",
@@ -23,22 +19,23 @@ var drawnOutcomes = map[string]string{
 	"not judged":          "not evaluated",
 }
 
-// Figure draws a bar for each failure in the table. The row names also go into a CSV file, so they must
+// figure draws a bar for each failure in the table. The row names also go into a CSV file, so they must
 // stay stable.
-func (w *Weaknesses) Figure() figures.Drawn {
-	file, shown := experiments.File{Name: w.Scenario}, spof.Shown(w.Losses)
+func (v spofView) figure() figures.Drawn {
+	file, shown := experiments.File{Name: v.Scenario}, spof.Shown(v.Losses)
+	headline := v.verdict().Paragraph(v.Language)
 	f := plots.Bars{
-		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roundedDuration(w.Horizon) + " after the loss, %", High: 100},
+		Title: headline, Axis: plots.Axis{Label: "requests lost in the " + roundedDuration(v.Horizon) + " after the loss, %", High: 100},
 		Caption: fmt.Sprintf("The worst %d of %d failures, each compared with a fault-free run of the same requests. Losing all machines of a system at once does not count as a single point of failure.",
-			len(shown), len(w.Losses)),
-		Provenance: plots.Provenance{Method: "95% confidence intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
+			len(shown), len(v.Losses)),
+		Provenance: plots.Provenance{Method: "95% confidence intervals: ratio of sums, jackknife", Seed: uint64(v.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", v.Hash)},
 	}
-	if len(w.Baselines) > 0 {
+	if len(v.Baselines) > 0 {
 		f.Caption += " Each bar shows the worst-affected workload."
 	}
 	f.Names = make(map[string]string)
 	addRow := func(l *spof.Loss, outcome string, lost plots.Estimate) {
-		prefix := lossLabel(l) + ": "
+		prefix := v.lossLabel(l) + ": "
 		f.Rows = append(f.Rows, plots.Row{Name: prefix + outcome, Value: lost})
 		f.Names[prefix+outcome] = prefix + cmp.Or(drawnOutcomes[outcome], outcome)
 	}
@@ -60,6 +57,6 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	if shown == nil {
 		f.Caption, f.Rows = "No failure was simulated.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
 	}
-	f.Title, f.Provenance.Caveat = addTopCaveat(w.RankedCaveats, f.Title)
-	return figures.Drawn{Name: "losses", Title: "Impact of each failure", Alt: w.Headline(), Figure: f}
+	f.Title, f.Provenance.Caveat = addTopCaveat(v.RankedCaveats, f.Title)
+	return figures.Drawn{Name: "losses", Title: "Impact of each failure", Alt: headline, Figure: f}
 }

@@ -1,9 +1,7 @@
 package present
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"nines/experiments/internal/failure/spof"
@@ -15,52 +13,52 @@ import (
 
 // podFindings describes the first of the ranked failures that take down all pods of a deployment, and how
 // to prevent it. Any sentence but the first may be empty.
-func podFindings(losses []*spof.Loss) []string {
+func (w wording) podFindings(losses []*spof.Loss) []string {
 	if len(losses) == 0 {
 		return nil
 	}
 	worst := losses[0]
-	return []string{podsPlace(worst), podsHarm(worst), otherDeployments(losses), podsRemedy(worst)}
+	return []string{w.podsPlace(worst), w.podsHarm(worst), w.otherDeployments(losses), w.podsRemedy(worst)}
 }
 
 // concentratedPodFindings is a shorter podFindings, for use after a more serious finding. It covers only pods
 // concentrated by earlier outages, which a reader cannot see in the scenario.
-func concentratedPodFindings(r *spof.Result) []string {
-	return podFindings(slices.DeleteFunc(r.PodLosses(), func(l *spof.Loss) bool { return l.Gathered == nil }))
+func (w wording) concentratedPodFindings(r *spof.Result) []string {
+	return w.podFindings(slices.DeleteFunc(r.PodLosses(), func(l *spof.Loss) bool { return l.Gathered == nil }))
 }
 
 // podsPlace says where all the pods run, and which earlier outages moved them there.
-func podsPlace(l *spof.Loss) string {
+func (w wording) podsPlace(l *spof.Loss) string {
 	if l.Gathered == nil {
-		return fmt.Sprintf("Every pod of %s runs on %s.", listUpTo(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l))
+		return w.say("Every pod of {1} runs on {2}.", w.deployments(l, namesInSentence), w.targetName(l))
 	}
 	var earlier []string
 	for _, name := range l.Gathered.After {
 		if isMachine := strings.Contains(name, "."); !isMachine {
-			name = "site " + strconv.Quote(name)
+			name = w.say("site {1}", w.quote(name))
 		}
 		earlier = append(earlier, name)
 	}
-	return fmt.Sprintf("All pods of %s end up on %s after an outage of %s.", listUpTo(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l), listUpTo(earlier, namesInSentence))
+	return w.say("All pods of {1} end up on {2} after an outage of {3}.", w.deployments(l, namesInSentence), w.targetName(l), w.upTo(earlier, namesInSentence))
 }
 
 // podsHarm says for how long requests fail when the pods are lost. It returns "" for lasting errors, which
 // another sentence reports (see lesserHarm).
-func podsHarm(l *spof.Loss) string {
+func (w wording) podsHarm(l *spof.Loss) string {
 	switch {
 	case l.Outcome == spof.Degrades:
 		return ""
 	case l.Outcome == spof.Harmless:
-		return "No request failed when those pods were lost."
+		return w.say("No request failed when those pods were lost.")
 	case l.Outages() != nil:
-		return "If those pods are lost, nearly all requests of a workload fail for " + roundedDuration(l.Recovered) + "."
+		return w.say("If those pods are lost, nearly all requests of a workload fail for {1}.", roundedDuration(l.Recovered))
 	}
-	return "If those pods are lost, requests fail for " + roundedDuration(l.Recovered) + "."
+	return w.say("If those pods are lost, requests fail for {1}.", roundedDuration(l.Recovered))
 }
 
 // otherDeployments names the deployments that lose all pods in some failure other than the first, or
 // returns "".
-func otherDeployments(losses []*spof.Loss) string {
+func (w wording) otherDeployments(losses []*spof.Loss) string {
 	var others []string
 	for _, l := range losses {
 		for _, name := range l.AllPodsOf {
@@ -72,15 +70,15 @@ func otherDeployments(losses []*spof.Loss) string {
 	if others == nil {
 		return ""
 	}
-	return "A single failure can also take down every pod of " + listUpTo(words.Quoted(others), namesInSentence) + "."
+	return w.say("A single failure can also take down every pod of {1}.", w.upTo(w.quoteEach(others), namesInSentence))
 }
 
-func podsRemedy(l *spof.Loss) string {
+func (w wording) podsRemedy(l *spof.Loss) string {
 	switch {
 	case l.Gathered == nil:
-		return "Run at least two pods, and keep them apart."
+		return w.say("Run at least two pods, and keep them apart.")
 	case l.Sort == spof.Site:
-		return "To keep them apart, set deploy.anti-affinity to zone."
+		return w.say("To keep them apart, set deploy.anti-affinity to {1}.", "zone")
 	}
-	return "To keep them apart, set deploy.anti-affinity to node."
+	return w.say("To keep them apart, set deploy.anti-affinity to {1}.", "node")
 }

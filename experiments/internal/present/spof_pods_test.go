@@ -4,12 +4,16 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/layout"
 )
 
 func spofHeadline(losses ...*spof.Loss) string {
-	return (&present.Weaknesses{Result: &spof.Result{Status: spof.None, Losses: losses}}).Headline()
+	found := &answer.Weaknesses{Result: &spof.Result{Status: spof.None, Losses: losses}}
+	b := present.Document(found, present.Source{}).Brief()
+	return b.Headline + " " + b.Texts[layout.OnVerdict][0]
 }
 
 func TestANodeWithAllPodsIsNoAllClear(t *testing.T) {

@@ -34,7 +34,7 @@ func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants
 // RowsSoFar prints the rows of an interrupted validation, without a summary. rows must not be
 // empty.
 func (p *Page) RowsSoFar(tables []*validate.Table, rows []validate.Row, mutants bool) {
-	p.Paragraphs(interruptedNote)
+	p.Paragraphs(english.interrupted())
 	last := slices.IndexFunc(tables, func(t *validate.Table) bool { return t.Name == rows[len(rows)-1].Table })
 	p.validatedTables(tables[:last+1], rows, mutants)
 }

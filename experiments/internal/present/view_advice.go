@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"nines/experiments/internal/failure/remedy"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
@@ -17,60 +18,15 @@ import (
 
 // This file words the advice of nines review. A remedy is a simulated change to the design, and a limit is
 // a problem that remains after all remedies. Improved is the yearly estimate with all recommended remedies.
-// BadMinutes is the yearly downtime, and Budget the error budget. Judged returns the numbers that the goal
-// applies to, which may count incomplete asynchronous work as downtime. say and Text translate.
 
-// AdviceText is remedy.Advice in the words of one language. Its lists have the same order.
-type AdviceText struct {
-	Summary            string
-	Remedies, Rejected []RemedyText
-	Limits             []string
-}
-
-// RemedyText is a remedy in words.
-type RemedyText struct {
+// remedyText is a remedy in words.
+type remedyText struct {
 	Title     string
 	Saves     string // "Saves 240 minutes a year (230 to 250)."
 	Machines  string // "Adds 2 machines."
 	Rejection string // empty if it is recommended
 	Drawbacks []string
 	Cautions  []string
-	Edits     []remedy.Edit
-}
-
-// AdviceIn returns the recommended and rejected changes as text in the given language.
-func (r *Review) AdviceIn(l language.Language) AdviceText { return r.view(l).advice() }
-
-// reviewView extends yearView with the remedies and the capacity of one variant.
-type reviewView struct {
-	yearView
-	review *Review
-}
-
-func (r *Review) view(l language.Language) reviewView {
-	v := reviewView{newYearView(r.OneYear, r.RankedCaveats, l), r}
-	v.unfinished, v.neverCrash = r.Unfinished, r.NeverCrash
-	for _, limit := range r.Advice.Limits {
-		if limit.Reason == remedy.Provider {
-			v.providers = append(v.providers, limit.System)
-		}
-	}
-	return v
-}
-
-func (v reviewView) advice() AdviceText {
-	a := v.review.Advice
-	text := AdviceText{Summary: paragraph(v.improvement(), v.status(), v.refused())}
-	for _, r := range a.Remedies {
-		text.Remedies = append(text.Remedies, v.remedy(r))
-	}
-	for _, r := range a.Rejected {
-		text.Rejected = append(text.Rejected, v.remedy(r))
-	}
-	for _, l := range a.Limits {
-		text.Limits = append(text.Limits, v.limit(l))
-	}
-	return text
 }
 
 // improvement states the availability with all recommended changes applied, and whether that meets the
@@ -93,20 +49,20 @@ func (v reviewView) improvement() string {
 	case r.Goal == 0:
 		return text
 	case a.Improved.Missed:
-		return paragraph(text, v.say("That still misses the goal."))
+		return language.Join(text, v.say("That still misses the goal."))
 	case a.Improved.Met:
-		return paragraph(text, v.say("That meets the goal."))
+		return language.Join(text, v.say("That meets the goal."))
 	case r.BadMinutes.Value <= r.Budget && r.NoAllClear != "":
-		return paragraph(text, v.say("The goal stays undecided, because the scenario may be missing calls between services."))
+		return language.Join(text, v.say("The goal stays undecided, because the scenario may be missing calls between services."))
 	case r.BadMinutes.Value <= r.Budget:
-		return paragraph(text, v.say("That is within the error budget, but not yet proven to meet the goal."))
+		return language.Join(text, v.say("That is within the error budget, but not yet proven to meet the goal."))
 	}
-	return paragraph(text, v.say("That probably still misses the goal."))
+	return language.Join(text, v.say("That probably still misses the goal."))
 }
 
 func (v yearView) minutesAYear(e year.Estimate) string {
 	value, interval := v.downtime(e)
-	return v.withInterval(v.say("{1} minutes a year", value), interval)
+	return v.withDetail(v.say("{1} minutes a year", value), interval)
 }
 
 // status says why the search for remedies ended. It returns "" if the improvement or the limits already
@@ -146,7 +102,7 @@ func (v reviewView) refused() string {
 		return ""
 	}
 	text := v.remedy(a.Rejected[i])
-	return paragraph(v.say("Rejected: {1}.", text.Title), text.Drawbacks[0])
+	return language.Join(v.say("Rejected: {1}.", text.Title), text.Drawbacks[0])
 }
 
 // newProductDifferences returns the known differences from real products that affect the improved design but not
@@ -165,8 +121,8 @@ func (v reviewView) newProductDifferences() (all []string) {
 }
 
 // remedy describes one recommended or rejected remedy.
-func (v reviewView) remedy(r remedy.Remedy) RemedyText {
-	text := RemedyText{Saves: v.gain(r), Machines: v.machines(r.Machines), Rejection: v.rejection(r.Rejection), Edits: r.Edits}
+func (v reviewView) remedy(r remedy.Remedy) remedyText {
+	text := remedyText{Saves: v.gain(r), Machines: v.machines(r.Machines), Rejection: v.rejection(r.Rejection)}
 	if r.Balancers > 0 && r.Machines > 1 {
 		text.Machines = v.say("Adds {1} machines, {2} of them for load balancing.", words.Grouped(r.Machines), words.Grouped(r.Balancers))
 	} else if r.Balancers == 1 && r.Machines == 1 {
@@ -187,7 +143,7 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	var stores []string
 	for _, d := range r.Drawbacks {
 		if d.Kind == remedy.NeedsFailover {
-			stores = append(stores, v.quote(d.Of))
+			stores = append(stores, v.part(d.Of))
 		} else {
 			text.Drawbacks = append(text.Drawbacks, v.drawback(d))
 		}
@@ -219,7 +175,7 @@ func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 	withoutSystem := func(c remedy.Change) string {
 		return strings.Join(slices.DeleteFunc(strings.Fields(c.Title), func(word string) bool { return strings.Trim(word, `"`) == c.System }), " ")
 	}
-	for _, alike := range groupedBy(changes, withoutSystem) {
+	for _, alike := range grouping.By(changes, withoutSystem) {
 		var own, systems []string
 		for _, c := range alike {
 			own, systems = append(own, v.Text(c.Title)), append(systems, v.quote(c.System))
@@ -246,7 +202,7 @@ func (v reviewView) gain(r remedy.Remedy) string {
 	if sentences == nil || r.Saves.Low > 0 {
 		sentences = append(sentences, v.say("Saves {1}.", v.minutesAYear(r.Saves)))
 	}
-	return paragraph(sentences...)
+	return language.Join(sentences...)
 }
 
 func (v reviewView) machines(added int) string {
@@ -273,17 +229,17 @@ func (v reviewView) drawback(d remedy.Drawback) string {
 		return v.say("Acknowledged writes are lost about {1} times a year instead of {2}.", roughPlain(d.After), roughPlain(d.Before))
 	case remedy.FalseFailovers:
 		if d.Before == 0 {
-			return v.say("A pause of {1} in {2} then triggers an unnecessary failover.", roughTime(d.After), v.quote(d.Of))
+			return v.say("A pause of {1} in {2} then triggers an unnecessary failover.", roughTime(d.After), v.part(d.Of))
 		}
-		return v.say("A pause of {1} in {2} then triggers an unnecessary failover; without the change, it takes a pause of {3}.", roughTime(d.After), v.quote(d.Of), roughTime(d.Before))
+		return v.say("A pause of {1} in {2} then triggers an unnecessary failover; without the change, it takes a pause of {3}.", roughTime(d.After), v.part(d.Of), roughTime(d.Before))
 	case remedy.Latency:
-		return v.say("The mean latency of {1} rises from {2} to {3}.", v.quote(d.Of), roughTime(d.Before), roughTime(d.After))
+		return v.say("The mean latency of {1} rises from {2} to {3}.", v.part(d.Of), roughTime(d.Before), roughTime(d.After))
 	case remedy.MoreDowntime:
 		return v.say(`The downtime from "{1}" rises from {2} to {3} minutes a year.`, v.Part("mode", d.Of), roughPlain(d.Before), roughPlain(d.After))
 	case remedy.CanCollapse:
-		return v.say("The design then risks overload collapse if {1} pauses.", v.quote(d.Of))
+		return v.say("The design then risks overload collapse if {1} pauses.", v.part(d.Of))
 	case remedy.UnratedSite:
-		return v.say("The saving assumes that site {1} never fails.", v.quote(d.Of))
+		return v.say("The saving assumes that site {1} never fails.", v.part(d.Of))
 	case remedy.BrokenRule:
 		return v.say("It violates the expectation {1}.", d.Of)
 	case remedy.UndecidedRule:
@@ -318,13 +274,13 @@ func (v reviewView) limit(l remedy.Limit) string {
 	case remedy.OtherGoal:
 		return v.say("The goal {1} is missed. To get remedies for that goal, list it first under `expect`.", l.Mode)
 	case remedy.WholeSystem:
-		return paragraph(costs, v.say("This fault takes down all of {1} at once, so more machines do not help. If {1} is an external provider, it limits your availability; if its machines fail independently, make the fault target each({2}).", v.quote(l.System), l.System))
+		return language.Join(costs, v.say("This fault takes down all of {1} at once, so more machines do not help. If {1} is an external provider, it limits your availability; if its machines fail independently, make the fault target each({2}).", v.quote(l.System), l.System))
 	case remedy.BadRelease:
-		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.quote(l.System)))
+		return language.Join(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.quote(l.System)))
 	case remedy.NoneHelps:
-		return paragraph(costs, v.say("The remedies tried for it were rejected."))
+		return language.Join(costs, v.say("The remedies tried for it were rejected."))
 	}
-	return paragraph(costs, v.say("The catalog has no remedy for it."))
+	return language.Join(costs, v.say("The catalog has no remedy for it."))
 }
 
 // firstStep summarizes the first remedy for the top of the report. It adds the first remaining limit if
@@ -337,46 +293,65 @@ func (v reviewView) firstStep() layout.Term {
 		saved, _ := v.downtime(first.Saves)
 		text = v.say("{1}, to save {2} minutes of downtime a year.", title, saved)
 		if len(first.Restores) > 0 {
-			text = paragraph(v.say("{1}.", title), v.gain(first))
+			text = language.Join(v.say("{1}.", title), v.gain(first))
 		}
 	}
 	if len(a.Remedies) > 1 {
-		text = paragraph(text, v.say("It is the first of {1} changes.", strconv.Itoa(len(a.Remedies))))
+		text = language.Join(text, v.say("It is the first of {1} changes.", strconv.Itoa(len(a.Remedies))))
 	}
 	showsLimit := len(a.Limits) > 0 && (text == "" || a.Limits[0].Reason == remedy.Provider)
 	if showsLimit {
-		text = paragraph(text, v.limit(a.Limits[0]))
+		text = language.Join(text, v.limit(a.Limits[0]))
 	}
 	return layout.Term{Label: v.say("First step"), Text: text}
 }
 
-// adviceSection has the remedies, and what remains after them.
+// adviceSection has the remedies, and what remains after them. It is empty until there is a verdict.
 func (v reviewView) adviceSection() layout.Section {
-	s, text := layout.Section{Title: v.say("What to change first")}, v.advice()
-	for i, r := range v.review.Advice.Remedies {
-		s.Add(v.remedyCard(i+1, r))
+	s, a := layout.Section{Title: v.say("What to change first"), Topic: layout.OnAdvice}, v.review.Advice
+	if v.isPending() {
+		return s
 	}
-	s.Add(layout.Paragraph(text.Summary), layout.List(text.Limits))
-	if text.Remedies != nil {
+	s.Add(v.remedyCards(0)...)
+	s.Add(layout.Paragraph(language.Join(v.improvement(), v.status(), v.refused())))
+	for i, l := range a.Limits {
+		s.Add(layout.At(priorityAt(i, limitPriorities), layout.Paragraph(v.limit(l))))
+	}
+	if len(a.Remedies) > 0 {
 		note := v.say("Each change was simulated against the same faults, on top of those before it.")
-		note = paragraph(note, v.say("One change may remove several causes of downtime. A saving that needs two changes is credited to the later one."))
+		note = language.Join(note, v.say("One change may remove several causes of downtime. A saving that needs two changes is credited to the later one."))
 		if file := v.review.ImprovedFile; file != "" {
-			note = paragraph(note, v.say("{1} is the scenario with all changes applied.", file))
+			note = language.Join(note, v.say("{1} is the scenario with all changes applied.", file))
 		}
-		s.Add(layout.Note(note))
+		s.Add(layout.At(layout.Summary, layout.Note(note)))
 	}
-	if v.newProductDifferences() != nil {
-		s.Add(layout.Paragraph(v.say("With the changes, the real system may differ from the model:")), layout.List(v.newProductDifferences()))
+	differences := layout.At(layout.Summary)
+	if added := v.newProductDifferences(); added != nil {
+		differences.Blocks = []layout.Block{layout.Paragraph(v.say("With the changes, the real system may differ from the model:")), layout.List(added)}
 	}
+	if differences.Blocks != nil || laterCaveats(v.caveats).MayBeWorse().Only(caveat.Difference) != nil {
+		differences = differences.Or(layout.Paragraph(v.say("The real products may behave differently; see the report.")))
+	}
+	s.Add(differences, layout.At(layout.Detail, v.rejectedTable()))
 	return s
+}
+
+// remedyCards returns the remedies from some place on. Where an output stops, it says how many more there are.
+func (v reviewView) remedyCards(from int) []layout.Block {
+	all := v.review.Advice.Remedies
+	if from == len(all) {
+		return nil
+	}
+	cards := append([]layout.Block{v.remedyCard(from+1, all[from])}, v.remedyCards(from+1)...)
+	return []layout.Block{layout.At(priorityAt(from, remedyPriorities), cards...).Or(layout.Paragraph(v.moreInReport(len(all) - from)))}
 }
 
 // remedyCard shows a recommended remedy with its effect, its side effects and the diff of the scenario.
 func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 	text := v.remedy(r)
-	effect := paragraph(text.Saves, text.Machines)
+	effect := language.Join(text.Saves, text.Machines)
 	if len(v.titles(r.Changes)) > 1 {
-		effect = paragraph(effect, v.say("These changes help only together."))
+		effect = language.Join(effect, v.say("These changes help only together."))
 	}
 	var diff layout.Diff
 	for _, e := range r.Edits {
@@ -388,26 +363,28 @@ func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 		}
 		diff = append(diff, layout.Change{Old: line(e.From), New: line(e.To)})
 	}
-	terms := layout.Terms{
-		{Label: v.say("Effect"), Text: effect},
-		{Label: v.say("Side effects"), Text: cmp.Or(paragraph(text.Drawbacks...), v.say("None observed in the simulations."))},
-		{Label: v.say("Keep in mind"), Text: paragraph(text.Cautions...)},
+	side := layout.Term{Label: v.say("Side effects"), Text: language.Join(text.Drawbacks...), Tone: layout.Bad}
+	if side.Text == "" {
+		side.Text, side.Tone, side.Priority = v.say("None observed in the simulations."), "", layout.Summary
 	}
-	return layout.Card{Title: strconv.Itoa(number) + ". " + text.Title, Blocks: []layout.Block{terms, diff}}
+	terms := layout.Terms{
+		{Label: v.say("Effect"), Text: effect}, side,
+		{Label: v.say("Keep in mind"), Text: language.Join(text.Cautions...), Priority: layout.Summary},
+	}
+	return layout.Card{Number: number, Title: text.Title, Blocks: []layout.Block{terms, diff}}
 }
 
 // rejectedTable lists the remedies that were simulated but are not recommended, with the reason for each.
 func (v reviewView) rejectedTable() layout.Table {
-	t := layout.Table{Columns: []string{v.say("Tried and rejected"), v.say("Saves, min a year"), v.say("Why not")}}
+	t := layout.Table{Columns: titled(v.say("Tried and rejected"), v.say("Saves, min a year"), v.say("Why not"))}
 	for _, r := range v.review.Advice.Rejected {
 		text := v.remedy(r)
 		saved, interval := v.downtime(r.Saves)
 		if r.Rough { // rejected by a quick screening, without a full yearly estimate
 			interval = v.say("a rough estimate")
 		}
-		t.Rows = append(t.Rows, []layout.Cell{
-			{Text: text.Title, Detail: text.Machines}, {Text: saved, Detail: interval}, {Text: text.Rejection, Detail: paragraph(text.Drawbacks...)},
-		})
+		t.Add(layout.Cell{Text: text.Title, Detail: text.Machines}, layout.Cell{Text: saved, Detail: interval},
+			layout.Cell{Text: text.Rejection, Detail: language.Join(text.Drawbacks...)})
 	}
 	return t
 }

@@ -6,22 +6,24 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/present/architecture"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
 
-// This file marks weaknesses in the architecture diagram. A year.Mode is a failure mode: BadMinutes is the
-// yearly downtime that it causes, Seconds its mean duration, and Failing the share of requests that fail
-// once the systems have reacted. It is Tried if it was simulated, and Sole if no other machine has the role
-// of the one that fails. AtOnce is 0 unless several machines fail together.
-
 // architectureSection draws the design, and marks what its failure modes have shown to be weak.
-func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
+func (v yearView) architectureSection() layout.Section {
+	section, s := layout.Section{Title: v.say("Architecture"), Priority: layout.Summary}, v.scenario
+	if s == nil {
+		return section
+	}
 	g := architecture.Of(s, nil)
 	for _, l := range s.Loads {
 		g.DescribeLoad(l.Name, v.rateOf(l))
@@ -33,9 +35,8 @@ func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
 			v.markUnrated(g, n.Name, gaps)
 		}
 	}
-	section := layout.Section{Title: v.say("Architecture")}
 	if architecture.Drawable(s) {
-		caption := paragraph(v.say("Arrows are calls, and ■ is a machine. A thick frame marks a weak part."), v.balancers(g, s))
+		caption := language.Join(v.say("Arrows are calls, and ■ is a machine. A thick frame marks a weak part."), v.balancers(g, s))
 		section.Add(layout.Picture{Wide: g.Wide(), Narrow: g.Narrow(), Alt: g.String(), Caption: caption})
 	}
 	section.Add(layout.Paragraph(v.singlePoints(sites)))
@@ -58,11 +59,11 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, singlePointSi
 			continue
 		}
 		down += m.BadMinutes.Value
-		if hasSinglePoint(m) && m.Role == judge.BalancerRole {
+		if answer.HasSinglePoint(m) && m.Role == judge.BalancerRole {
 			weaknesses = words.Once(weaknesses, "◆ "+v.say("single point of failure"))
-		} else if hasSinglePoint(m) {
+		} else if answer.HasSinglePoint(m) {
 			weaknesses = words.Once(weaknesses, v.say("single point of failure"))
-		} else if isOnlyPod(m) && m.BadMinutes.Value > 0 {
+		} else if answer.IsOnlyPod(m) && m.BadMinutes.Value > 0 {
 			weaknesses = words.Once(weaknesses, v.say("only one pod"))
 		}
 	}
@@ -77,7 +78,7 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, singlePointSi
 		if down > majorShare*max(total, v.year.Budget) && !v.year.Met {
 			severity = architecture.Weak
 		}
-		g.Mark(n.Name, severity, v.say("downtime: {1} min a year", rough(down)))
+		g.Mark(n.Name, severity, v.say("downtime: {1} min a year", digits.Rough(down)))
 	}
 }
 
@@ -94,43 +95,10 @@ func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.G
 	}
 }
 
-// impactOf describes the average machine of a failure mode. Mode.SinglePoints has those that differ from it.
-func impactOf(m year.Mode) judge.FailureImpact {
-	if !m.Tried || !isOneFault(m) {
-		return judge.FailureImpact{}
-	}
-	impact := judge.FailureImpact{
-		Unreplicated:       m.Sole || isOnlyPod(m),
-		Replaced:           !m.Sole && isOnlyPod(m),
-		ReachedSteadyState: m.Failing != 0, // stored results have 0 for an unmeasured rate, too
-		SteadyErrorRate:    m.Failing,
-	}
-	if m.Seconds > 0 {
-		impact.MeanErrorRate = downtimeSecondsEach(m) / m.Seconds
-	}
-	return impact
-}
-
-// lastingShare returns the share of requests that keep failing until a single fault is repaired.
-func lastingShare(m year.Mode) float64 { return impactOf(m).LastingErrorRate() }
-
-// isSinglePoint reports whether the average machine of a failure mode is a single point of failure.
-func isSinglePoint(m year.Mode) bool {
-	hitsOneMachine := m.System != "" && m.AtOnce == 0
-	return hitsOneMachine && impactOf(m).IsSinglePoint()
-}
-
-// hasSinglePoint reports whether all or some of a failure mode's machines are single points of failure.
-func hasSinglePoint(m year.Mode) bool { return isSinglePoint(m) || len(m.SinglePoints) > 0 }
-
-// isOnlyPod reports whether a failure mode hits the only pod of a deployment that has its own machine
-// rather than a node pool.
-func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
-
 // singlePointSites returns the sites and regions at which a fault stops nearly all requests.
 func (v yearView) singlePointSites(s *experiments.Scenario) (sites []string) {
 	for _, m := range v.year.Modes {
-		if site := siteOf(m, s); site != "" && lastingShare(m) >= judge.StoppingShare {
+		if site := siteOf(m, s); site != "" && answer.LastingShare(m) >= judge.StoppingShare {
 			sites = words.Once(sites, site)
 		}
 	}
@@ -146,14 +114,14 @@ func (v yearView) singlePointMachines() (points []string) {
 		targets, shares[target] = words.Once(targets, target), max(shares[target], share)
 	}
 	for _, m := range v.year.Modes {
-		namesItsOneTarget := m.Machines == 1 && len(m.SinglePoints) == 1 && !isOnlyPod(m)
-		if isSinglePoint(m) && !namesItsOneTarget {
-			add(v.target(m), lastingShare(m))
+		namesItsOneTarget := m.Machines == 1 && len(m.SinglePoints) == 1 && !answer.IsOnlyPod(m)
+		if answer.IsSinglePoint(m) && !namesItsOneTarget {
+			add(v.target(m), answer.LastingShare(m))
 			continue
 		}
 		for _, machine := range slices.Sorted(maps.Keys(m.SinglePoints)) {
 			listsItAsSole := func(other year.Mode) bool {
-				return other.Sole && isSinglePoint(other) && strings.HasPrefix(machine, other.Part()+".")
+				return other.Sole && answer.IsSinglePoint(other) && strings.HasPrefix(machine, other.Part()+".")
 			}
 			if !slices.ContainsFunc(v.year.Modes, listsItAsSole) {
 				add(v.say("machine {1}", machine), m.SinglePoints[machine])
@@ -176,8 +144,8 @@ func (v yearView) singlePoints(sites []string) string {
 	for _, site := range sites {
 		points = append(points, v.say("site {1}", v.quote(site)))
 	}
-	isUntried := func(m year.Mode) bool { return isOneFault(m) && !m.Tried }
-	keepsFailing := func(m year.Mode) bool { return lastingShare(m) >= minorShare }
+	isUntried := func(m year.Mode) bool { return answer.IsOneFault(m) && !m.Tried }
+	keepsFailing := func(m year.Mode) bool { return answer.LastingShare(m) >= minorShare }
 	switch {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not evaluated.")
@@ -192,7 +160,7 @@ func (v yearView) singlePoints(sites []string) string {
 	case points == nil:
 		return v.say("The simulated faults showed no single point of failure, but they can miss one. nines spof tests every machine and site.")
 	}
-	return paragraph(v.pointsSentence(points, v.list), v.say("nines spof may find more."), v.podOutages())
+	return language.Join(v.pointsSentence(points, v.list), v.say("nines spof may find more."), v.podOutages())
 }
 
 // pointsSentence lists single points of failure in a sentence, or returns "" if there are none.
@@ -232,7 +200,7 @@ func (v yearView) worstFinding() string {
 func (v yearView) deploymentsLosingAllPods() (deployments []string) {
 	for _, m := range v.year.Modes {
 		podLossCausesDowntime := m.Deployment != "" && m.BadMinutes.Value > 0
-		if podLossCausesDowntime && !isSinglePoint(m) {
+		if podLossCausesDowntime && !answer.IsSinglePoint(m) {
 			deployments = words.Once(deployments, m.Deployment)
 		}
 	}

@@ -3,41 +3,64 @@ package present
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
-	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/platform/digits"
+	"nines/experiments/internal/platform/grouping"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/experiments/year"
 	"nines/sim"
 	"nines/sim/words"
 )
 
 // This file lists the inputs of a yearly estimate. A risk is a fault with a failure rate: either Life (time
-// to failure) or Every (time between occurrences). A flip is the value of an input at which the verdict
-// changes. BadMinutes is the yearly downtime, and Budget the error budget. Judged returns the numbers that
-// the goal applies to, which may count incomplete asynchronous work as downtime. A load is a workload,
-// either open-loop (Open) or closed-loop (Closed).
+// to failure) or Every (time between occurrences). A load is a workload, either open-loop (Open) or
+// closed-loop (Closed).
 
-// assumptionsSection lists the inputs of the estimate, and the caveats that are not shown beside the
-// verdict.
-func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
+// assumptionsSection lists the inputs of the estimate, how far they are from changing the verdict, and the
+// caveats that are not shown beside the verdict.
+func (v yearView) assumptionsSection() layout.Section {
 	section := layout.Section{Title: v.say("Assumptions")}
-	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.neverCrashNote(s)), v.guessesTable())
-	section.Add(layout.Heading(v.say("Workloads")), v.workloadList(s))
-	_, later := v.caveats.Split()
-	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(append(later.EachIn(v), v.method()...)))
+	section.Add(layout.Heading(v.say("Failure rates")))
+	if s := v.scenario; s != nil {
+		section.Add(layout.At(layout.Summary, v.faultsTable(s), layout.Paragraph(v.neverCrashNote(s))), layout.At(layout.Detail, layout.Note(v.ratesNote())))
+	}
+	section.Add(v.rangesTable())
+	section.Add(notes(slices.Concat(v.rangeNotes(v.year), v.assumedNotes(v.year.Assumed), []string{v.assumedBreakEven()}, v.breakEvenNotes())...)...)
+	if s := v.scenario; s != nil {
+		section.Add(layout.At(layout.Summary, layout.Heading(v.say("Workloads")), v.workloadList(s)))
+	}
+	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(laterCaveats(v.caveats).EachIn(v.Language)))
+	section.Add(layout.At(layout.Summary, v.method()).Or(notes(v.shortMethod()...)...))
 	return section
+}
+
+// assumedNotes says which rates were assumed, in one sentence for all targets that share a rate.
+func (w wording) assumedNotes(all []rates.Assumption) (texts []string) {
+	for _, alike := range grouping.By(all, func(a rates.Assumption) string { return a.MTBF + " " + a.MTTR }) {
+		var targets []string
+		for _, a := range alike {
+			targets = words.Once(targets, a.Targets)
+		}
+		who := w.upTo(targets, namesInVerdict)
+		if len(targets) == 1 && targets[0] == "each("+allMachines+")" {
+			who = w.say("each machine")
+		}
+		texts = append(texts, w.say("Assumed for {1}: a failure every {2} that lasts {3}, on average.", who, alike[0].MTBF, alike[0].MTTR))
+	}
+	return texts
 }
 
 // faultsTable lists the faults that have a failure rate, and those that they trigger. Other faults do not
 // enter the estimate, and a caveat names them.
 func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
-	t := layout.Table{Columns: []string{v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("Break-even rate")}}
+	t := layout.Table{Columns: titled(v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("Break-even rate"))}
 	for _, f := range s.Faults {
 		followsRisk := f.Follows != "" && !f.Off() && faultrate.Has(*s.Fault(f.Follows))
 		if !faultrate.Has(f) && !followsRisk {
@@ -48,22 +71,9 @@ func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
 			lasts.Text = v.meanTime(mean)
 		}
 		name := layout.Cell{Text: f.Name, Detail: f.Kind.Name + ": " + f.Target.Text}
-		t.Rows = append(t.Rows, []layout.Cell{name, v.frequency(f), lasts, v.source(f, s), v.breakEvenCell(f)})
+		t.Add(name, v.frequency(f), lasts, v.source(f, s), v.breakEvenCell(f))
 	}
 	return t
-}
-
-// meanTime formats a duration in units up to years, as an MTTF needs.
-func (w wording) meanTime(nanoseconds float64) string {
-	seconds := nanoseconds / float64(time.Second)
-	const day = 24 * 60 * 60
-	switch years, days := seconds/modes.Year, seconds/day; {
-	case roughValue(years) > 1:
-		return w.say("{1} years", roughPlain(years))
-	case roughValue(days) > 1:
-		return w.say("{1} days", roughPlain(days))
-	}
-	return roughTime(seconds)
 }
 
 // frequency returns the "How often" cell of a fault.
@@ -102,95 +112,6 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 	return layout.Cell{Text: v.say("given in the scenario")}
 }
 
-// knowsBreakEvenRates reports whether break-even rates are meaningful: there is a goal, and a finished estimate
-// that is not far below its upper bound (see isFarBelowUpperBound).
-func (v yearView) knowsBreakEvenRates() bool {
-	return v.year.Goal > 0 && !v.year.Interrupted && !isFarBelowUpperBound(v.year.Result)
-}
-
-// breakEvenCell returns the break-even cell of a fault: the failure rate, or share of correlated failures, at which
-// downtime would equal the error budget.
-func (v yearView) breakEvenCell(f experiments.Fault) (c layout.Cell) {
-	var details []string
-	for _, flip := range v.year.Flips {
-		if flip.Fault != f.Name || !v.knowsBreakEvenRates() {
-			continue
-		}
-		low := flip.At
-		if isBreakEvenRange(flip.At, flip.Margin) {
-			low -= flip.Margin
-		}
-		if flip.Input == "together" {
-			details = append(details, v.say("{1} of failures also hitting a second target", v.valueOrSpan(roughPercent(low), roughPercent(flip.At))))
-			continue
-		}
-		least, most := low/flip.Now, flip.At/flip.Now // the break-even rate over the current one
-		shortestGap := v.meanTime(meanGapAtRate(f, most))
-		c.Text = v.say("every {1}, or less often", shortestGap)
-		if least > 0 {
-			c.Text = v.say("every {1}", v.valueOrSpan(shortestGap, v.meanTime(meanGapAtRate(f, least))))
-		}
-		details = append(details, v.say("{1} times as often", v.valueOrSpan(roughFactor(least), roughFactor(most))))
-	}
-	for _, flip := range v.year.PossibleFlips {
-		if flip.Fault == f.Name && v.knowsBreakEvenRates() {
-			c.Text = v.say("every {1}, or more often", v.meanTime(meanGapAtRate(f, flip.At/flip.Now)))
-		}
-	}
-	c.Detail = v.list(details)
-	if len(details) == 2 {
-		c.Detail = v.say("{1}, or {2}", details[0], details[1])
-	}
-	return c
-}
-
-func (w wording) valueOrSpan(low, high string) string { return cmp.Or(w.span(low, high), high) }
-
-// meanGapAtRate returns the MTTF or period, in nanoseconds, at which a fault would occur factor times as often.
-// The repair time is part of each cycle and stays the same.
-func meanGapAtRate(f experiments.Fault, factor float64) float64 {
-	if f.Life == nil {
-		return f.Every.Mean() / factor
-	}
-	repair, _ := f.Length()
-	return max(0, (f.Life.Mean()+repair)/factor-repair)
-}
-
-// ratesNote explains the break-even column, or why it is empty.
-func (v yearView) ratesNote() string {
-	var flips string
-	switch y := v.year; {
-	case y.Goal == 0:
-		flips = v.say("With --goal, this table also shows the failure rate at which the verdict would change.")
-	case !v.knowsBreakEvenRates():
-		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
-	case len(y.Flips)+len(y.PossibleFlips) > 0:
-		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. It is a range where failures that were not simulated could lower it. An empty cell means that the simulated failure modes give no such rate; the others may.")
-	case y.BadMinutes.Value > y.Budget:
-		flips = v.say("No single failure rate changes the verdict: whichever fault is removed, the downtime still exceeds the error budget.")
-	default:
-		flips = v.say("No single failure rate changes the verdict, as long as faults seldom overlap. This counts only the failure modes that were simulated.")
-	}
-	return paragraph(v.say("The times are averages (MTBF and MTTR)."), flips)
-}
-
-// assumedBreakEven says by what common factor all assumed failure rates must change to change the verdict. It
-// returns "" if no rate is assumed or no factor is known.
-func (v yearView) assumedBreakEven() string {
-	switch factor := v.year.AssumedFactor; {
-	case len(v.year.Assumed) == 0 || !v.knowsBreakEvenRates():
-	case isBreakEvenRange(factor, v.year.AssumedMargin):
-		return v.Text(assumedBreakEvenRange(v.year))
-	case factor > 1:
-		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))
-	case factor > 0:
-		return v.say("The downtime would fit the error budget if all assumed failures occurred {1} times as often.", roughFactor(factor))
-	case v.year.Missed:
-		return v.say("Lower assumed rates would not meet the goal either.")
-	}
-	return ""
-}
-
 // neverCrashNote names the machines and sites without a crash rate, except those that a caveat already names.
 func (v yearView) neverCrashNote(s *experiments.Scenario) string {
 	gaps, said := rates.Missing(s), v.caveats.Only(caveat.NoFailureRate).Parts()
@@ -199,7 +120,7 @@ func (v yearView) neverCrashNote(s *experiments.Scenario) string {
 		if selector == allMachines {
 			parts = append(parts, v.say("single machines"))
 		} else if !slices.Contains(said, selector) {
-			parts = append(parts, v.quote(selector))
+			parts = append(parts, v.part(selector))
 		}
 	}
 	for _, site := range gaps.Sites {
@@ -213,35 +134,6 @@ func (v yearView) neverCrashNote(s *experiments.Scenario) string {
 
 // allMachines is the fault selector that matches every machine.
 const allMachines = "all"
-
-// guessesTable shows, for each value guessed as a range, the downtime at both ends and the value at which
-// the verdict changes.
-func (v yearView) guessesTable() layout.Table {
-	t := layout.Table{Columns: []string{v.say("Guess"), v.say("At its low end"), v.say("At its high end"), v.say("The goal is missed")}}
-	for _, r := range v.year.Ranges {
-		var flip layout.Cell
-		if f := r.Flip; f != nil {
-			flip = layout.Cell{Text: v.say("below {1}", f.Value), Detail: v.span(f.Low, f.High)}
-			if f.MissedAbove {
-				flip.Text = v.say("above {1}", f.Value)
-			}
-		}
-		t.Rows = append(t.Rows, []layout.Cell{{Text: rangedInputName(r), Detail: r.Text}, v.rangeEnd(r.Low), v.rangeEnd(r.High), flip})
-	}
-	return t
-}
-
-// rangeEnd shows the downtime and the verdict at one end of a guessed range.
-func (v yearView) rangeEnd(end year.Trial) layout.Cell {
-	if end.BadMinutes == nil {
-		return layout.Cell{Text: v.say("not simulated"), Detail: v.Text(end.Why)}
-	}
-	c := layout.Cell{Text: v.say("downtime: {1} min a year", v.withInterval(v.downtime(*end.Judged())))}
-	if v.year.Goal > 0 {
-		c.Detail = v.outcome(end.Met, end.Missed).Text
-	}
-	return c
-}
 
 // rateOf says in a few words how large a load is.
 func (v yearView) rateOf(l experiments.Load) string {
@@ -263,7 +155,7 @@ func (v yearView) workloadList(s *experiments.Scenario) (all layout.List) {
 		if l.Open == nil {
 			continue
 		}
-		sentences := []string{v.say("Workload {1} sends {2} to {3}. A request fails unless it succeeds within {4}.", v.quote(l.Name), v.rateOf(l), v.quote(l.Calls), sim.FormatDuration(l.Deadline))}
+		sentences := []string{v.say("Workload {1} sends {2} to {3}. A request fails unless it succeeds within {4}.", v.quote(l.Name), v.rateOf(l), v.part(l.Calls), sim.FormatDuration(l.Deadline))}
 		if l.FulfilWithin > 0 {
 			sentences = append(sentences, v.say("Its asynchronous work must complete within {1}.", sim.FormatDuration(l.FulfilWithin)))
 		}
@@ -273,29 +165,70 @@ func (v yearView) workloadList(s *experiments.Scenario) (all layout.List) {
 				sentences = append(sentences, v.say("Every {1}, the rate is {2} times as high for {3}.", every, roughPlain(surge.Times), length))
 			}
 		}
-		all = append(all, paragraph(sentences...))
+		all = append(all, language.Join(sentences...))
 	}
 	return all
 }
 
 // method says what the numbers rest on, and what they leave out.
-func (v yearView) method() []string {
-	y := v.year
-	_, unseen := downtimeAndAllowance(y.Result)
-	collapses := []string{v.say("An overload collapse (metastable failure) is an overload that continues after its trigger has ended.")}
-	for _, note := range stressTestNotes(y.Result) {
-		collapses = append(collapses, v.Text(note))
+func (v yearView) method() layout.List {
+	_, _, allowance := v.total()
+	all := layout.List{
+		v.say("The numbers come from {1} simulations of a model, weighted by how often each fault occurs. They are not measurements of the real system.", words.Grouped(v.year.Episodes)),
+		language.Join(v.say("An overload collapse (metastable failure) is an overload that continues after its trigger has ended."), v.stressTest()),
+		v.unseenAllowance(allowance),
 	}
-	all := []string{
-		v.say("The numbers come from {1} simulations of a model, weighted by how often each fault occurs. They are not measurements of the real system.", words.Grouped(y.Episodes)),
-		paragraph(collapses...),
-		v.unseenAllowance(unseen),
-	}
-	if y.LossInterval != nil {
-		_, interval := v.estimate(*y.LossInterval)
-		all = append(all, v.say("Data loss counts incidents that lose acknowledged writes. Its 95% confidence interval is {1} a year; a larger --budget narrows it.", cmp.Or(interval, rough(y.Losses))))
+	if e := v.year.LossInterval; e != nil {
+		_, interval := v.estimate(*e)
+		all = append(all, v.say("Data loss counts incidents that lose acknowledged writes. Its 95% confidence interval is {1} a year; a larger --budget narrows it.", cmp.Or(interval, digits.Rough(v.year.Losses))))
 	}
 	return all
+}
+
+// shortMethod is method for a terminal.
+func (v yearView) shortMethod() []string {
+	allowance := v.say(`"Unobserved" is an allowance for failures too rare to appear in the trials.`)
+	if v.year.Goal > 0 && answer.IsFarBelowUpperBound(v.year.Result) { // see numbersInWords
+		allowance = language.Join(allowance, v.say("The range of availability includes it. The error budget is {1} minutes.", v.errorBudget()))
+	}
+	trials := v.say("Ranges are 95% confidence intervals, from {1} trials (simulated incidents). More: nines explain risks", words.Grouped(v.year.Episodes))
+	return []string{v.stressTest(), allowance, trials}
+}
+
+// stressTest reports the stress tests for overload collapse: which systems were paused, the outcome,
+// and what "met" therefore assumes. Results of 1.0.0 and earlier have no failure modes and get no note.
+func (v yearView) stressTest() string {
+	var systems []string
+	var tested, collapsed int
+	for _, m := range v.year.Modes {
+		for _, system := range m.Stalled {
+			systems = words.Once(systems, system)
+		}
+		if len(m.Stalled) > 0 {
+			tested++
+		}
+		if m.Collapses != "" {
+			collapsed++
+		}
+	}
+	switch {
+	case len(v.year.Modes) == 0:
+		return ""
+	case tested == 0:
+		return v.say("No stress test for overload collapse (metastable failure) was run.")
+	}
+	paused, modes := v.upTo(v.quoteEach(systems), namesInSentence), v.say("1 failure mode")
+	if tested > 1 {
+		modes = v.say("{1} failure modes", strconv.Itoa(tested))
+	}
+	note := v.say("A stress test in which nines pauses {1} caused no overload collapse in {2}.", paused, modes)
+	if collapsed > 0 {
+		note = v.say("A stress test in which nines pauses {1} caused an overload collapse in {2} of {3}.", paused, strconv.Itoa(collapsed), modes)
+	}
+	if v.year.Met && collapsed < tested {
+		return language.Join(note, v.say(`"Met" assumes that a design which passes this stress test never collapses spontaneously.`))
+	}
+	return note
 }
 
 // unseenAllowance explains the upper bound on downtime from failures that no simulation sampled.

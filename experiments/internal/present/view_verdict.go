@@ -3,62 +3,95 @@ package present
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/platform/digits"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 )
 
-// This file words the verdict on a yearly estimate. BadMinutes is the yearly downtime, and Budget the error
-// budget. Omitted is the allowance for failures too rare to appear in the trials. Losses counts incidents
-// of data loss a year. Rules are the expectations other than the availability goal. Doubt is the largest
-// uncertainty behind an undecided goal. NoAllClear is set if the scenario may lack calls between services,
-// which rules out "met".
-//
-// yearView.year has the numbers that the goal applies to. yearView.original has both those for responses
-// and those that include asynchronous work (Fulfilled).
-
-// verdictSection returns the top of the report: the verdict, the key numbers and the largest causes, with
-// any further entries from the caller.
-func (v yearView) verdictSection(s *experiments.Scenario, further ...layout.Term) layout.Section {
-	verdict := layout.Verdict{Tone: v.tone(), Headline: v.headline(), Text: v.qualification(), Numbers: v.numbers()}
-	if v.year.Variant != "" {
-		verdict.Subject = v.say("Variant {1}", v.year.Variant)
-	}
-	terms := layout.Terms{{Label: v.say("Largest causes"), Text: v.causes(s)}, {Label: v.say("Why undecided"), Text: v.whyUndecided()}}
-	terms = append(terms, further...)
-	terms = append(terms, layout.Term{Label: v.say("Assumed rates"), Text: v.assumedBreakEven()})
-	return layout.Section{Blocks: []layout.Block{verdict, terms}}
+// verdictSection returns the top of the report: the verdict, the key numbers, and one of the largest causes
+// for each priority.
+func (v yearView) verdictSection(ofCauses ...layout.Priority) layout.Section {
+	terms := append(v.causes(ofCauses), layout.Term{Label: v.say("Why undecided"), Text: v.whyUndecided()})
+	return layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
 }
 
-// tone returns the colour of the verdict, or "" if there is no goal and no expectation is missed or
-// undecided.
-func (v yearView) tone() layout.Tone {
-	missed, undecided := v.original.Verdict()
-	noVerdict := v.year.Goal == 0 && !missed && !undecided
-	if noVerdict {
+func (v yearView) verdict() layout.Verdict {
+	verdict := layout.Verdict{Tone: v.tone(), Headline: v.headline(), Text: v.qualification()}
+	verdict.Gist, verdict.Facts = v.gist()
+	if v.year.Variant != "" {
+		verdict.Subject = v.say("Variant {1}", v.quote(v.year.Variant))
+	}
+	if !v.year.Unmodelled() { // the numbers would not describe the user's architecture
+		verdict.Numbers, verdict.InWords = v.numbers(), v.numbersInWords()
+	}
+	return verdict
+}
+
+// opening is the verdict as one paragraph, with the reason if it is undecided.
+func (v yearView) opening() string {
+	return language.Join(v.verdict().Paragraph(v.Language), v.whyUndecided())
+}
+
+// isPending reports whether the estimate is still under way, so that it has no verdict yet.
+func (v yearView) isPending() bool { return v.running && v.year.Interrupted }
+
+// missingCalls returns the opening sentence of a result that cannot be "met" because the scenario may lack
+// calls. It is empty if something is missed, since further dependencies would not change that.
+func (w wording) missingCalls(y answer.OneYear) string {
+	if y.Verdict() == answer.Missed {
 		return ""
 	}
-	return toneOf(!undecided, missed)
+	return w.undecidedBecause(y.NoAllClear)
 }
 
-// headline states everything that decides the exit code: the verdict on the goal, and each expectation
-// that is not met.
+// adviceRepeatsMissingCalls tells whether the advice only repeats that calls may be missing.
+func adviceRepeatsMissingCalls(y answer.OneYear) bool {
+	return y.NoAllClear != "" && y.UndecidedResult() == nil
+}
+
+// tone returns the colour of the verdict. Without a goal, it is "" unless an expectation is missed or
+// undecided.
+func (v yearView) tone() layout.Tone {
+	status := v.original.Verdict()
+	if v.isPending() {
+		status = max(status, answer.Undecided)
+	}
+	if v.year.Goal == 0 && status == answer.Met {
+		return ""
+	}
+	return toneOf(status)
+}
+
+// headline returns the verdicts, after a warning if the command was interrupted.
 func (v yearView) headline() string {
+	switch {
+	case v.isPending():
+		return ""
+	case v.year.Interrupted:
+		return language.Join(v.interrupted(), v.verdicts())
+	}
+	return v.verdicts()
+}
+
+// verdicts states everything that decides the exit code: the verdict on the goal, and each expectation
+// that is not met.
+func (v yearView) verdicts() string {
 	y, goal := v.year, exactPercent(v.year.Goal)
 	var text string
 	leadsWithFinding := y.Goal == 0 && v.singlePointMachines() != nil && !y.Unmodelled()
 	switch {
-	case y.missingCallsSentence() != "" && leadsWithFinding: // the leading caveats name the missing calls
-		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing from the scenario."))
-	case y.missingCallsSentence() != "":
-		return paragraph(v.Text(y.missingCallsSentence()), v.worstFinding())
+	case v.missingCalls(y) != "" && leadsWithFinding: // the leading caveats name the missing calls
+		return language.Join(v.worstFinding(), v.say("There may be more, because calls may be missing from the scenario."))
+	case v.missingCalls(y) != "":
+		return language.Join(v.missingCalls(y), v.worstFinding())
 	case y.Goal == 0:
-		text = paragraph(v.worstFinding(), v.say("No availability goal was set."))
+		text = language.Join(v.worstFinding(), v.say("No availability goal was set."))
 	case y.Missed:
 		text = v.say("The design misses its goal of {1}.", goal)
 	case y.Met:
@@ -68,9 +101,9 @@ func (v yearView) headline() string {
 	}
 	for _, r := range y.Rules {
 		if r.Missed {
-			text = paragraph(text, v.say("It violates the expectation {1}.", r.Text))
+			text = language.Join(text, v.say("It violates the expectation {1}.", r.Text))
 		} else if !r.Met {
-			text = paragraph(text, v.say("The expectation {1} is undecided.", r.Text))
+			text = language.Join(text, v.say("The expectation {1} is undecided.", r.Text))
 		}
 	}
 	return text
@@ -80,9 +113,7 @@ func (v yearView) headline() string {
 // requests count, and the leading caveats (those that could overturn the verdict).
 func (v yearView) qualification() string {
 	var sentences []string
-	if v.year.Interrupted {
-		sentences = append(sentences, v.say("Interrupted: this is what was known so far."))
-	} else if v.unfinished {
+	if v.unfinished && !v.year.Interrupted && !v.running {
 		sentences = append(sentences, v.say("Interrupted: the verdict is final, but the rest is incomplete."))
 	}
 	if len(v.year.Loads) > 0 {
@@ -91,10 +122,10 @@ func (v yearView) qualification() string {
 	if deciding := decidingInputRanges(v.year); deciding != nil {
 		sentences = append(sentences, v.say("The verdict depends on the guessed value of {1}.", v.list(deciding)))
 	}
-	if v.original.asyncWorkAddsDowntime() && v.original.YieldOnly {
+	if v.original.AsyncWorkAddsDowntime() && v.original.YieldOnly {
 		fulfilled, _ := v.availability(v.original.Fulfilled)
 		sentences = append(sentences, v.say("The goal counts only responses; including asynchronous work, {1} of the requests complete.", fulfilled))
-	} else if v.original.asyncWorkAddsDowntime() {
+	} else if v.original.AsyncWorkAddsDowntime() {
 		answered, _ := v.availability(v.original.Result)
 		sentences = append(sentences, v.say("Late or lost asynchronous work counts as downtime; {1} of the requests get a successful response within the deadline.", answered))
 	}
@@ -102,9 +133,9 @@ func (v yearView) qualification() string {
 	said := leading.Only(caveat.NoFailureRate).Parts()
 	unsaid := slices.DeleteFunc(slices.Clone(v.neverCrash), func(part string) bool { return slices.Contains(said, part) })
 	if len(unsaid) > 0 && !v.year.Missed {
-		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.quoteEach(unsaid))))
+		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.partEach(unsaid))))
 	}
-	return paragraph(append(sentences, leading.In(v))...)
+	return language.Join(append(sentences, leading.In(v))...)
 }
 
 // availability formats the yearly availability and its confidence interval. If only bounds are known,
@@ -114,7 +145,7 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 	if hasOnlyBounds(r) {
 		a.Low = max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
 	}
-	d := digits.ForPercent(decimals(100*(1-a.Low)), roundingLimits(r.Goal), a.Value, a.Low, a.High)
+	d := digits.ForPercent(digits.Decimals(100*(1-a.Low)), answer.RoundingLimits(r.Goal), a.Value, a.Low, a.High)
 	const decimalsMax = 8
 	roundsTo100 := func() bool { return !hasOnlyBounds(r) && digits.Percent(a.Value, d) == digits.Percent(1, d) }
 	for d < decimalsMax && roundsTo100() { // a design with downtime must not show 100%
@@ -129,9 +160,11 @@ func (w wording) availability(r *year.Result) (value, interval string) {
 
 // hasOnlyBounds reports whether a point estimate would mislead, because the simulations observed no
 // downtime or only a small part of what is possible.
-func hasOnlyBounds(r *year.Result) bool { return isFarBelowUpperBound(r) || r.BadMinutes.Value <= 0 }
+func hasOnlyBounds(r *year.Result) bool {
+	return answer.IsFarBelowUpperBound(r) || r.BadMinutes.Value <= 0
+}
 
-func (v yearView) errorBudget() string { return printedBudget(v.year.Budget, []OneYear{v.year}) }
+func (v yearView) errorBudget() string { return printedBudget(v.year.Budget, []answer.OneYear{v.year}) }
 
 // numbers returns the key figures at the top of the report.
 func (v yearView) numbers() []layout.Number {
@@ -140,7 +173,7 @@ func (v yearView) numbers() []layout.Number {
 	if shares != "" {
 		shares = v.say("95% confidence interval: {1}", shares)
 	}
-	down, downs := v.downtime(y.BadMinutes)
+	down, downs, _ := v.total()
 	all := []layout.Number{
 		{Label: v.say("Availability"), Value: share, Detail: shares},
 		{Label: v.say("Downtime a year"), Value: v.say("{1} min", down), Detail: downs},
@@ -150,7 +183,7 @@ func (v yearView) numbers() []layout.Number {
 		all = append(all, layout.Number{Label: v.say("Error budget"), Value: v.say("{1} min", v.errorBudget()), Detail: allowed})
 	}
 	if y.Losses > 0 || y.LossInterval != nil {
-		loss := v.dataLoss(v.totalDataLoss())
+		loss := v.totalDataLoss()
 		if loss.Tone != layout.Bad {
 			loss.Detail = v.say("which does not rule it out")
 		}
@@ -159,12 +192,12 @@ func (v yearView) numbers() []layout.Number {
 	return all
 }
 
-// numbersInWords states availability, downtime and error budget for the terminal. If much is still
+// numbersInWords states availability, downtime and error budget in a sentence. If much is still
 // unsimulated, it says so instead, and leaves out the error budget.
 func (v yearView) numbersInWords() string {
-	share := v.withInterval(v.availability(v.year.Result))
-	down, _ := v.downtime(v.year.BadMinutes)
-	if isFarBelowUpperBound(v.year.Result) && v.year.BadMinutes.Value > 0 {
+	share := v.withDetail(v.availability(v.year.Result))
+	down, _, _ := v.total()
+	if answer.IsFarBelowUpperBound(v.year.Result) && v.year.BadMinutes.Value > 0 {
 		return v.say("Availability is only known to be {1}. The failures simulated so far cause {2} minutes of downtime a year.", share, down)
 	}
 	if v.year.Goal == 0 {
@@ -173,34 +206,39 @@ func (v yearView) numbersInWords() string {
 	return v.say("Availability is {1}: {2} minutes of downtime a year, with an error budget of {3} minutes.", share, down, v.errorBudget())
 }
 
-func (w wording) withInterval(value, interval string) string {
-	if interval == "" {
-		return value
-	}
-	return w.say("{1} ({2})", value, interval)
-}
-
-// causes names the largest modes, a line for each. It is empty if the simulations have shown too little to tell.
-func (v yearView) causes(s *experiments.Scenario) string {
-	const namedMax = 3
-	r := v.year.Result
-	var sentences []string
-	for i, m := range r.Modes[:min(namedMax, len(r.Modes))] {
-		isLarge := i == 0 || m.BadMinutes.Value > majorShare*r.BadMinutes.Value
+// causes names the largest failure modes, one for each priority. It is empty if the simulations have shown too
+// little to tell.
+func (v yearView) causes(priorities []layout.Priority) (terms layout.Terms) {
+	r, label := v.year.Result, v.say("Largest causes")
+	for i, m := range r.Modes[:min(len(priorities), len(r.Modes))] {
+		isLarge := i == 0 || m.BadMinutes.Value > minorShare*r.BadMinutes.Value
 		isMeasured := m.Tried && !hasOnlyBounds(r)
 		if isLarge && isMeasured {
-			down, _ := v.downtime(m.BadMinutes)
-			sentences = append(sentences, v.capital(v.say("{1}: {2} minutes a year.", v.event(m, s), down)))
+			terms = append(terms, layout.Term{Label: label, Text: v.causeSentence(m), Priority: priorities[i]})
+			label = ""
 		}
 	}
-	return strings.Join(sentences, "\n")
+	return terms
+}
+
+// causeSentence states the downtime of a failure mode, and what one occurrence does.
+func (v yearView) causeSentence(m year.Mode) string {
+	text := v.say("{1}: {2}", v.event(m), v.minutesAYear(m.BadMinutes))
+	if each := v.effect(m).Text; each != "" {
+		text = v.say("{1}; each time, {2}", text, each)
+	}
+	return v.capital(v.say("{1}.", text))
 }
 
 // event names a failure mode by what happens, such as outages of site "a", because the name of its fault
-// may say little. Anything but a plain crash falls back to cause.
-func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
+// may say little. Anything but a plain crash, and any mode of a stored answer, falls back to cause.
+func (v yearView) event(m year.Mode) string {
+	s := v.scenario
+	if s == nil {
+		return v.cause(m)
+	}
 	f := s.Fault(m.Cause.Fault)
-	isCrash := f != nil && f.Kind.Traits.IsPlainCrash() && !f.Periodic() && isOneFault(m)
+	isCrash := f != nil && f.Kind.Traits.IsPlainCrash() && !f.Periodic() && answer.IsOneFault(m)
 	if !isCrash {
 		return v.cause(m)
 	}
@@ -224,28 +262,22 @@ func siteOf(m year.Mode, s *experiments.Scenario) string {
 	return m.Site
 }
 
-// isOneFault reports whether a failure mode is a single fault, with no overlapping, correlated or
-// follow-up fault.
-func isOneFault(m year.Mode) bool {
-	return m.PerYear > 0 && !m.Meeting && !m.Cause.Twice && m.Cause.With == ""
-}
-
 // whyUndecided says what keeps the goal undecided, and what would decide it.
 func (v yearView) whyUndecided() string {
-	if v.original.adviceRepeatsMissingCalls() {
+	if v.isPending() || adviceRepeatsMissingCalls(v.original) {
 		return ""
 	}
-	r, advice := v.original.undecidedResult(), v.Text(v.year.Advice)
+	r, advice := v.original.UndecidedResult(), v.Text(v.year.Advice)
 	leading, _ := v.caveats.Split()
 	if v.year.Interrupted || slices.Contains(leading.Sentences(), v.year.Advice) {
 		advice = ""
 	}
 	if r == nil {
-		return cmp.Or(advice, v.ruleDoubt())
+		return cmp.Or(advice, v.ruleDoubt(), v.generalAdvice())
 	}
 	m := r.Modes[r.Doubt.Mode]
-	doubt := v.say("The largest uncertainty, {1} minutes of downtime a year, comes from {2}: {3}.", rough(r.Doubt.Minutes), v.cause(m), v.whyDoubted(r.Doubt, m))
-	return paragraph(doubt, advice)
+	doubt := v.say("The largest uncertainty, {1} minutes of downtime a year, comes from {2}: {3}.", digits.Rough(r.Doubt.Minutes), v.cause(m), v.whyDoubted(r.Doubt, m))
+	return language.Join(doubt, advice)
 }
 
 // ruleDoubt says why the first undecided expectation is undecided. It returns "" unless a finished
@@ -260,28 +292,55 @@ func (v yearView) ruleDoubt() string {
 	return ""
 }
 
+// generalAdvice is for an undecided goal that has no advice of its own.
+func (v yearView) generalAdvice() string {
+	y := v.year
+	isUndecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
+	if !isUndecided || y.Advice != "" {
+		return ""
+	}
+	return v.say("A larger --budget narrows the confidence interval, and lowers the allowance for unobserved failures.")
+}
+
 // whyDoubted says why the downtime of a failure mode is uncertain.
 func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 	switch {
 	case !m.Tried:
 		return v.say("it was not simulated")
+	case d.Kind == year.NotTried:
+		return v.say("some of its targets or longer repairs were not simulated")
+	case d.Kind == year.NotSimulated:
+		return v.say("the simulation does not cover {1}", v.Part("unseen", d.What))
+	case d.Kind == year.NotProvoked:
+		return v.say("it was not stress-tested for overload collapse")
 	case d.Kind == year.NeverSeen:
 		return v.say("its simulations may have missed a rare failure or overload collapse")
-	case d.Kind == year.FewTrials:
-		return v.say("it has had too few simulations")
 	}
-	return v.Part("uncertain", whyDoubted(d, m)) // translates the wording of nines year
+	return v.say("it has had too few simulations")
 }
 
 // outcome returns a table cell that says met, missed or undecided.
 func (w wording) outcome(met, missed bool) layout.Cell {
-	return layout.Cell{Text: w.Part("verdict", verdictWord(met, missed)), Tone: toneOf(met, missed)}
+	return layout.Cell{Text: w.verdictWord(met, missed), Tone: toneOf(answer.StatusOf(met, missed))}
+}
+
+// goalOutcome is outcome for the goal at some downtime. It singles out a goal that is undecided only because
+// of the allowance for unobserved failures.
+func (v yearView) goalOutcome(bad year.Estimate, met, missed bool) layout.Cell {
+	switch {
+	case v.year.Goal == 0:
+		return layout.Cell{}
+	case v.year.OnlyAllowanceExceeds(bad, met):
+		return layout.Cell{Text: v.say("met if no unobserved failure"), Tone: layout.Open}
+	}
+	return v.outcome(met, missed)
 }
 
 // verdictCell combines the verdicts on the goal and on the other expectations. It is empty if there is no
 // verdict.
 func (v yearView) verdictCell() layout.Cell {
 	tone, y := v.tone(), v.year
+	hasOpenRule := slices.ContainsFunc(y.Rules, func(r year.Rule) bool { return !r.Met })
 	goalIsClear := (y.Met || y.Goal == 0) && y.NoAllClear == ""
 	switch {
 	case tone == "":
@@ -290,21 +349,8 @@ func (v yearView) verdictCell() layout.Cell {
 		return layout.Cell{Text: v.say("expectation violated"), Tone: tone}
 	case tone == layout.Open && goalIsClear:
 		return layout.Cell{Text: v.say("expectation undecided"), Tone: tone}
+	case y.Goal == 0 || tone == layout.Open && hasOpenRule: // "met if" would promise too much
+		return v.outcome(false, false)
 	}
-	return v.outcome(v.tone() == layout.Good, v.tone() == layout.Bad)
-}
-
-// comparison has a row for each variant.
-func (w wording) comparison(all []yearView) layout.Table {
-	t := layout.Table{Columns: []string{w.say("Variant"), w.say("Verdict"), w.say("Availability"), w.say("Downtime, min a year"), w.say("Data loss")}}
-	var most float64
-	for _, v := range all {
-		most = max(most, v.year.BadMinutes.Value)
-	}
-	for i, v := range all {
-		share, _ := w.availability(v.year.Result)
-		name := layout.Cell{Text: v.year.Variant, Link: variantID(i)}
-		t.Rows = append(t.Rows, []layout.Cell{name, v.verdictCell(), {Text: share}, v.downtimeCell(v.year.BadMinutes, most), v.dataLoss(v.totalDataLoss())})
-	}
-	return t
+	return v.goalOutcome(y.BadMinutes, y.Met, y.Missed)
 }

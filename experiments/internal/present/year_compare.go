@@ -8,13 +8,14 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/platform/digits"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim/words"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // This file compares two results of sweep --year. A point is one configuration of the sweep. Its terms are
@@ -28,19 +29,19 @@ type YearSide struct {
 	Scenario string      `json:"scenario"`
 	Hash     string      `json:"hash"`
 	Seed     report.Seed `json:"seed"`
-	points   []YearPoint
+	points   []answer.YearPoint
 	caveats  caveat.List
 	chosen   string // the terms that selected the points, with ", " around each
 }
 
-// Side selects the configurations that match every term of choice, such as "three, faults.wear.life=30d".
+// SideOf selects the configurations that match every term of choice, such as "three, faults.wear.life=30d".
 // An empty choice selects all. The side is called name in the output.
-func (c *Curves) Side(name, choice string) (YearSide, error) {
+func SideOf(c *answer.Curves, name, choice string) (YearSide, error) {
 	s := YearSide{Name: name, Scenario: c.Scenario, Hash: c.Hash, Seed: c.Seed, chosen: ", " + choice + ", "}
 	var known []string
 	for _, y := range c.Points {
 		rest := s.chosen // it is not split, because a value may have commas
-		for _, term := range y.terms() {
+		for _, term := range y.Terms() {
 			rest, known = strings.Replace(rest, ", "+term+", ", ", ", 1), words.Once(known, term)
 		}
 		if choice == "" || rest == ", " {
@@ -60,13 +61,13 @@ func (c *Curves) Side(name, choice string) (YearSide, error) {
 
 // key returns the text by which a configuration is paired with one of the other side. It omits what is
 // being compared: the variant if each side has only one, and any axis that both sides fix.
-func (s YearSide) key(y YearPoint, other YearSide) string {
+func (s YearSide) key(y answer.YearPoint, other YearSide) string {
 	fixes := func(s YearSide, path string) bool { return strings.Contains(s.chosen, ", "+path+"=") }
 	single := func(s YearSide) bool { return s.points[0].Variant == s.points[len(s.points)-1].Variant }
 	if single(s) && single(other) {
 		y.Variant = ""
 	}
-	return strings.Join(slices.DeleteFunc(y.terms(), func(term string) bool {
+	return strings.Join(slices.DeleteFunc(y.Terms(), func(term string) bool {
 		path, _, _ := strings.Cut(term, "=")
 		fixedByBoth := fixes(s, path) && fixes(other, path)
 		isOnlyPair := len(s.points)+len(other.points) == 2
@@ -125,15 +126,15 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 	left := slices.Clone(b.points)
 	for _, x := range a.points {
 		key := a.key(x, b)
-		if i := slices.IndexFunc(left, func(y YearPoint) bool { return b.key(y, a) == key }); i >= 0 {
+		if i := slices.IndexFunc(left, func(y answer.YearPoint) bool { return b.key(y, a) == key }); i >= 0 {
 			c.pair(key, x, left[i])
 			left = slices.Delete(left, i, i+1)
 		} else {
-			c.OnlyA = append(c.OnlyA, x.fullName())
+			c.OnlyA = append(c.OnlyA, x.FullName())
 		}
 	}
 	for _, y := range left {
-		c.OnlyB = append(c.OnlyB, y.fullName())
+		c.OnlyB = append(c.OnlyB, y.FullName())
 	}
 	if c.Points == nil {
 		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants, or two configurations, name one of each, as in DIR:VARIANT or 'DIR:VARIANT, PATH=VALUE'", a.Name, b.Name)
@@ -145,17 +146,17 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 }
 
 // pair appends the comparison of two configurations, and notes on what their minutes do not show.
-func (c *YearComparison) pair(key string, a, b YearPoint) {
-	p := yearPair{a.fullName(), b.fullName(), []yearDifference{}, key}
+func (c *YearComparison) pair(key string, a, b answer.YearPoint) {
+	p := yearPair{a.FullName(), b.FullName(), []yearDifference{}, key}
 	if a.Result == nil || b.Result == nil {
 		c.Notes = words.Once(c.Notes, "No estimate: "+cmp.Or(a.Refused, b.Refused)+".")
 	} else {
 		p.Measures = append(p.Measures, differenceOf("badMinutes", a.Result, b.Result))
-		if a.asyncWorkAddsDowntime() || b.asyncWorkAddsDowntime() {
+		if a.AsyncWorkAddsDowntime() || b.AsyncWorkAddsDowntime() {
 			p.Measures = append(p.Measures, differenceOf("unfulfilledMinutes", cmp.Or(a.Fulfilled, a.Result), cmp.Or(b.Fulfilled, b.Result)))
 		}
 	}
-	for i, y := range []YearPoint{a, b} {
+	for i, y := range []answer.YearPoint{a, b} {
 		if y.Result != nil && y.Losses > 0 {
 			c.Notes = words.Once(c.Notes, "AB"[i:i+1]+" loses acknowledged data. That is not counted as downtime.")
 		}
@@ -163,14 +164,20 @@ func (c *YearComparison) pair(key string, a, b YearPoint) {
 	c.Points = append(c.Points, p)
 }
 
-// Tell prints the comparison.
-func (c *YearComparison) Tell(p *Page) {
-	rows, unit, notes := []table.Row{{"minutes a year", "A", "B", "B - A"}}, downtimeUnit, c.Notes
+// Document words the comparison.
+func (c *YearComparison) Document() layout.Document {
+	t := layout.Table{Columns: []layout.Column{
+		{Title: "minutes a year", Holds: layout.Words},
+		{Title: "A", Holds: layout.Numbers, Priority: layout.Screen},
+		{Title: "B", Holds: layout.Numbers, Priority: layout.Screen},
+		{Title: "B - A", Holds: layout.Numbers},
+	}}
+	unit, texts := downtimeUnit, c.Notes
 	var fewer, more int
 	for _, pair := range c.Points {
 		name := strings.ReplaceAll(pair.key, "faults.", "")
 		if len(pair.Measures) == 0 {
-			rows = append(rows, table.Row{name, "", "", "refused"})
+			t.Add(cells(name, "", "", "refused")...)
 		}
 		var last yearDifference
 		for i, d := range pair.Measures {
@@ -178,9 +185,9 @@ func (c *YearComparison) Tell(p *Page) {
 			if i > 0 {
 				name, unit = "unfulfilled", unfulfilledUnit
 			}
-			rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()})
+			t.Add(cells(name, digits.Rough(d.A.Value), digits.Rough(d.B.Value), d.String())...)
 			if d.Reversible {
-				notes = words.Once(notes, "* Unobserved failures could reverse this difference.")
+				texts = words.Once(texts, "* Unobserved failures could reverse this difference.")
 			}
 		}
 		if last.Difference.High < 0 {
@@ -189,17 +196,14 @@ func (c *YearComparison) Tell(p *Page) {
 			more++
 		}
 	}
-	p.Heading(p.Wrap(withLeadingCaveats(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
-	p.Line("")
-	const columnA, columnB = 1, 2 // dropped if the terminal is too narrow
-	p.fitTable(rows, columnB, columnA)
-	p.notes(append(notes, "~: not significant. The range of B - A combines the opposite ends of both 95% confidence intervals."))
-	p.notes(caveatsBelowTable(c.RankedCaveats))
+	opening := layout.Lead(leadingCaveats(c.RankedCaveats).After(c.opening(fewer, more, unit)))
+	texts = append(texts, "~: not significant. The range of B - A combines the opposite ends of both 95% confidence intervals.")
+	return plain(append([]layout.Block{opening, t}, notes(append(texts, laterCaveats(c.RankedCaveats).Strings()...)...)...)...)
 }
 
-// answer returns the opening sentence. fewer and more count the pairs in which B has significantly fewer
+// opening returns the opening sentence. fewer and more count the pairs in which B has significantly fewer
 // or more minutes than A.
-func (c *YearComparison) answer(fewer, more int, unit string) string {
+func (c *YearComparison) opening(fewer, more int, unit string) string {
 	word, count, rest := "fewer", fewer, ""
 	switch {
 	case fewer+more == 0:
@@ -218,7 +222,7 @@ func (c *YearComparison) answer(fewer, more int, unit string) string {
 // String formats the difference and its range. "~" replaces an insignificant value, and "*" marks a
 // reversible one.
 func (d yearDifference) String() string {
-	signed := func(x float64) string { return []string{"-", "", "+"}[1+cmp.Compare(x, 0)] + rough(math.Abs(x)) }
+	signed := func(x float64) string { return []string{"-", "", "+"}[1+cmp.Compare(x, 0)] + digits.Rough(math.Abs(x)) }
 	value := signed(d.Difference.Value)
 	if !d.Significant {
 		value = "~"

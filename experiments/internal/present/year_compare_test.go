@@ -3,16 +3,17 @@ package present
 import (
 	"testing"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/report"
 	"nines/experiments/year"
 )
 
 func TestCompareYears(t *testing.T) {
-	c := new(Curves)
+	c := new(answer.Curves)
 	add := func(variant, life string, bad, unseen float64) {
 		r := &year.Result{BadMinutes: year.Estimate{Value: bad, Low: bad - 10, High: bad + 20}}
 		r.Omitted.BadMinutes = unseen
-		c.Points = append(c.Points, YearPoint{OneYear: OneYear{Variant: variant, Result: r}, Coordinates: report.Coordinates{"life": life}})
+		c.Points = append(c.Points, answer.YearPoint{OneYear: answer.OneYear{Variant: variant, Result: r}, Coordinates: report.Coordinates{"life": life}})
 	}
 	add("a", "uniform(1d, 2d)", 500, 900)
 	add("a", "9d", 100, 0)
@@ -24,8 +25,8 @@ func TestCompareYears(t *testing.T) {
 		{"a, life=uniform(1d, 2d)", "life=9d, a", "-400 [-430, -370]; "},
 		{"life=9d", "life=uniform(1d, 2d)", "+400 [+370, +430]; +435 [+405, +465]; +660 [+640, +670]; "},
 	} {
-		a, _ := c.Side("A", row[0])
-		b, _ := c.Side("B", row[1])
+		a, _ := SideOf(c, "A", row[0])
+		b, _ := SideOf(c, "B", row[1])
 		comparison, err := CompareYears(a, b)
 		if err != nil {
 			t.Fatal(err)
@@ -40,7 +41,7 @@ func TestCompareYears(t *testing.T) {
 			t.Errorf("%s against %s: %s, want %s", row[0], row[1], got, row[2])
 		}
 	}
-	if _, err := c.Side("A", "a, life=9"); err == nil {
+	if _, err := SideOf(c, "A", "a, life=9"); err == nil {
 		t.Error("the beginning of a value chooses a point")
 	}
 }

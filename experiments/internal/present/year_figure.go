@@ -4,25 +4,41 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/year"
 	"nines/plots"
 	"nines/sim/words"
 )
 
-// This file draws the result of nines year. BadMinutes is the yearly downtime. Omitted is the allowance for
-// failures too rare to appear in the trials. OmittedIsCalm says that most of it is for fault-free
-// operation. Judged returns the numbers that the goal applies to, which may count incomplete asynchronous
-// work as downtime. judgedYears selects those for each variant.
+// The units in which a year is drawn. Both are weighted by the share of requests affected.
+const (
+	downtimeUnit    = "minutes of downtime"
+	unfulfilledUnit = "minutes of unfulfilled work" // also counts asynchronous work that does not complete
+)
 
-// Figure draws the downtime of each variant against the error budget. For the best variant it adds the
+// downtimeName returns what the minutes of some years count: unfulfilled work if that decides the goal of
+// any, and otherwise downtime.
+func downtimeName(all []answer.OneYear) string {
+	if slices.ContainsFunc(all, func(y answer.OneYear) bool { return y.Result != nil && y.CountsAsyncWork() }) {
+		return unfulfilledUnit
+	}
+	return downtimeUnit
+}
+
+// figure draws the downtime of each variant against the error budget. For the best variant it adds the
 // failure modes, and the downtime at both ends of each input given as a range.
-func (y *AllYears) Figure() figures.Drawn {
-	all, unit := judgedYears(y.All())
-	best, file := bestYear(all), experiments.File{Name: y.Scenario}
+func (y yearsView) figure() figures.Drawn {
+	var all []answer.OneYear
+	for _, one := range y.All() {
+		all = append(all, one.AsJudged())
+	}
+	v, file := newYearView(answer.Best(y.All()), nil, y.src), experiments.File{Name: y.Scenario}
+	best, unit := v.year, downtimeName(y.All())
 	meaning := "Downtime is weighted by the share of requests that fail."
 	if unit != downtimeUnit {
 		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
@@ -35,12 +51,11 @@ func (y *AllYears) Figure() figures.Drawn {
 	} else if best.OmittedIsCalm {
 		unseen = "rare failures never seen"
 	}
-	leading, further := topCauseSentences(y.All()), uncertaintySentences(y.All())
-	if best.undecidedResult() != nil && len(further) > 0 { // an undecided answer begins with its largest uncertainty
-		leading, further = further[:1], slices.Concat(further[1:], leading)
+	title, caption := language.Join(y.variantVerdicts(all), v.verdict().Paragraph(y.Language)), v.whyUndecided()
+	for _, top := range v.causes([]layout.Priority{layout.Essential}) {
+		caption = language.Join(caption, top.Text)
 	}
-	title := strings.Join(append(yearOpening(y.All()), leading...), " ")
-	caption := strings.Join(append(further, meaning), " ")
+	caption = language.Join(caption, meaning)
 	f := plots.Budget{
 		Title: title, Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by " + parts,
 		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. The bound of the total includes failures " +
@@ -72,7 +87,7 @@ func (y *AllYears) Figure() figures.Drawn {
 	}
 	f.Bounds = []plots.Row{row(with+unseen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
 	f.Names = map[string]string{total: "all faults", with + unseen: with + "unobserved failures"}
-	for _, part := range yearRows(best.Result) {
+	for _, part := range y.yearRows(best.Result) {
 		if part.noInterval {
 			part.BadMinutes.Low = math.NaN()
 		}

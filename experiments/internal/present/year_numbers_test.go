@@ -11,6 +11,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
+	"nines/experiments/internal/answer"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -58,19 +59,21 @@ func TestRoundingKeepsTheVerdictOfAYear(t *testing.T) {
 		e := drawNear(t, r.Budget)
 		r.BadMinutes, r.Omitted.BadMinutes = e, math.Abs(r.Budget-e.High)*rapid.SampledFrom([]float64{0, 0.5, 0.98, 1.02, 2}).Draw(t, "unseen")
 		r.Availability = year.Estimate{Value: 1 - e.Value/year.Minutes, Low: 1 - e.High/year.Minutes, High: 1 - e.Low/year.Minutes}
-		y, a := OneYear{Result: r}, r.Availability
-		keepsSides(t, y.availabilitySentence(), numbersIn(y.availabilitySentence()), goal, r.Goal, a.Value, a.Low, a.High)
+		y, a := answer.OneYear{Result: r}, r.Availability
+		keepsSides(t, availabilitySentence(y), numbersIn(availabilitySentence(y)), goal, r.Goal, a.Value, a.Low, a.High)
 
-		budget := numbersIn(printedBudget(r.Budget, []OneYear{y}))[0]
-		bad, unseen := downtimeAndAllowance(r)
+		budget := numbersIn(printedBudget(r.Budget, []answer.OneYear{y}))[0]
+		v := newYearView(y, nil, Source{})
+		value, interval, unseen := v.total()
+		bad := value + " " + cmp.Or(interval, value+" to "+value)
 		printed := append(numbersIn(bad), numbersIn(bad)[2]+numbersIn(unseen)[0])
 		keepsSides(t, bad+" + "+unseen, printed, budget, r.Budget, e.Value, e.Low, e.High, e.High+r.Omitted.BadMinutes)
 
 		share := shareOfBudget(r, e.Value)
 		keepsSides(t, share, numbersIn(share), 100, r.Budget, e.Value)
-		keepsSides(t, ninesOf(r), numbersIn(ninesOf(r)), math.Round(-1e12*math.Log10(r.Budget/year.Minutes))/1e12, -r.Budget, -e.Value)
+		keepsSides(t, v.nines(), numbersIn(v.nines()), math.Round(-1e12*math.Log10(r.Budget/year.Minutes))/1e12, -r.Budget, -e.Value)
 
-		cell := YearPoint{OneYear: y}.cell()
+		cell := pointCell(answer.YearPoint{OneYear: y})
 		if printed = numbersIn(cell); strings.Contains(cell, "±") {
 			printed = []float64{printed[0], printed[0] * (1 - printed[1]/100), printed[0] * (1 + printed[1]/100)}
 		}
@@ -96,7 +99,7 @@ func TestRoundingKeepsTheVerdictOfAMeasure(t *testing.T) {
 		x := experiments.Expectation{Expression: experiments.Expression{Measure: &experiments.Measure{Unit: b.unit}}, Relation: "<", Value: b.limit}
 		i := stats.Interval{Value: e.Value, Low: e.Low, High: e.High, N: 20}
 		value, low, high := report.Told(run.Metric{Expression: x.Expression, Interval: i, Runs: i.N, Limits: []float64{b.limit}})
-		for _, text := range []string{estimateCell(find.Goal{Expectation: x}, find.Estimate{Interval: i}), value + " " + low + " " + high} {
+		for _, text := range []string{estimateText(find.Goal{Expectation: x}, find.Estimate{Interval: i}), value + " " + low + " " + high} {
 			printed := numbersIn(text)
 			switch len(printed) {
 			case 1: // it stands for the whole interval

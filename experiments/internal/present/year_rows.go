@@ -2,17 +2,17 @@ package present
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
+	"strconv"
 
+	"nines/experiments/internal/answer"
 	"nines/experiments/year"
 )
 
-// This file chooses the rows of the table of failure modes. A risk is a fault with a failure rate, and its
-// modes divide it by the machines that fail. A failure mode is a Meeting if its faults overlap, and Tried
-// if it was simulated. BadMinutes is the yearly downtime. Doubt is the largest uncertainty behind an
-// undecided goal.
+// This file chooses the rows of the table of failure modes, which the figure draws too. A risk is a fault with
+// a failure rate, and its modes divide it by the machines that fail. A failure mode is a Meeting if its faults
+// overlap, and Tried if it was simulated.
 
 // These heuristics decide which failure modes get their own row.
 const (
@@ -21,25 +21,25 @@ const (
 	minorShare    = 0.01 // of the total downtime; an overlap of faults below it is negligible
 )
 
-// yearRow is a row of the table, the figure and the lab's design editor: a mode, or the sum of several.
+// yearRow is a mode, or the sum of several. A sum has an already translated Name and no RiskName.
 type yearRow struct {
 	year.Mode
-	noInterval bool // a sum from an old folder, which has no confidence interval
+	parts      []year.Mode // of a sum
+	noInterval bool        // a sum from an old folder, which has no confidence interval
 }
 
 // yearRows returns the rows of the table of failure modes: first the simulated modes by descending
 // downtime, then those without a trial. In each group, minor modes are summed in a last row.
-func yearRows(r *year.Result) (rows []yearRow) {
+func (w wording) yearRows(r *year.Result) (rows []yearRow) {
 	if len(r.Modes) == 0 {
-		return storedRows(r)
+		return w.storedRows(r)
 	}
 	named := namedModes(r)
 	for _, tried := range []bool{true, false} {
 		var others []year.Mode
 		for i, m := range r.Modes {
-			isFaultFreeAndUp := isFaultFree(m) && m.BadMinutes.High == 0
 			switch {
-			case m.Tried != tried || isFaultFreeAndUp:
+			case m.Tried != tried || isFaultFreeAndUp(m):
 			case slices.Contains(named, i):
 				rows = append(rows, yearRow{Mode: m})
 			default:
@@ -47,7 +47,7 @@ func yearRows(r *year.Result) (rows []yearRow) {
 			}
 		}
 		if others != nil {
-			rows = append(rows, yearRow{Mode: sumOfModes(others, r)})
+			rows = append(rows, w.sumOfModes(others, r))
 		}
 	}
 	for i := range rows {
@@ -56,8 +56,8 @@ func yearRows(r *year.Result) (rows []yearRow) {
 	return rows
 }
 
-// isFaultFree tells whether a mode is the time without any fault.
-func isFaultFree(m year.Mode) bool { return m.PerYear == 0 && !m.Meeting && m.Cause == year.Cause{} }
+// isFaultFreeAndUp tells whether a mode is the time without any fault, and has no downtime.
+func isFaultFreeAndUp(m year.Mode) bool { return answer.IsFaultFree(m) && m.BadMinutes.High == 0 }
 
 // namedModes returns the indexes of the failure modes that get their own row. The top cause, all major
 // causes and the largest uncertainty always do. Others fill the table up to usualModeRows rows.
@@ -67,11 +67,10 @@ func namedModes(r *year.Result) (named []int) {
 		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
 		isMajor := math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
 		isTopCause := i == 0 && m.BadMinutes.Value > 0
-		mayCauseDowntime := !isFaultFree(m) || m.BadMinutes.High > 0
 		switch {
 		case isDoubt, isMajor, isTopCause:
 			named = append(named, i)
-		case !isMinorOverlap(m.Risk, r) && mayCauseDowntime:
+		case !isMinorOverlap(m.Risk, r) && !isFaultFreeAndUp(m):
 			lesser = append(lesser, i)
 		}
 	}
@@ -97,27 +96,28 @@ func isMinorOverlap(risk year.Risk, of *year.Result) bool {
 
 // sumOfModes sums several failure modes into one row. Either all or none of them must have had trials. Adding
 // their bounds gives a conservative confidence interval.
-func sumOfModes(some []year.Mode, of *year.Result) year.Mode {
+func (w wording) sumOfModes(some []year.Mode, of *year.Result) yearRow {
 	if len(some) == 1 {
-		return some[0]
+		return yearRow{Mode: some[0]}
 	}
-	sum := year.Mode{Tried: some[0].Tried}
+	sum := yearRow{Mode: year.Mode{Tried: some[0].Tried, LostIn: answer.LosingStores(some)}, parts: some}
 	bad, onlyOverlaps := &sum.BadMinutes, true
 	for _, m := range some {
 		sum.PerYear += m.PerYear
+		sum.Losses += m.Losses
 		bad.Value += m.BadMinutes.Value
 		bad.Low += m.BadMinutes.Low
 		bad.High += m.BadMinutes.High
 		onlyOverlaps = onlyOverlaps && m.Meeting
 	}
 	bad.High = max(bad.Value, min(bad.High, of.BadMinutes.High))
-	switch { // the two sums of a table never have the same name
+	switch count := strconv.Itoa(len(some)); { // the two sums of a table never have the same name
 	case sum.Tried:
-		sum.Name = fmt.Sprintf("%d other modes", len(some))
+		sum.Name = w.say("{1} other modes", count)
 	case onlyOverlaps:
-		sum.Name = fmt.Sprintf("%d fault combinations", len(some))
+		sum.Name = w.say("{1} fault combinations", count)
 	default:
-		sum.Name = fmt.Sprintf("%d more modes", len(some))
+		sum.Name = w.say("{1} more modes", count)
 	}
 	return sum
 }
@@ -133,7 +133,7 @@ func clampSmallNegative(e year.Estimate, of *year.Result) year.Estimate {
 }
 
 // storedRows returns the rows that 1.0.0 and earlier releases showed. Their folders have only risks.
-func storedRows(r *year.Result) (rows []yearRow) {
+func (w wording) storedRows(r *year.Result) (rows []yearRow) {
 	var times, small float64
 	for _, risk := range r.Risks {
 		switch {
@@ -144,16 +144,8 @@ func storedRows(r *year.Result) (rows []yearRow) {
 		}
 	}
 	if times > 0 {
-		sum := year.Risk{Name: "other faults at once", PerYear: times, BadMinutes: year.Estimate{Value: small, Low: small, High: small}}
+		sum := year.Risk{Name: w.say("other faults at once"), PerYear: times, BadMinutes: year.Estimate{Value: small, Low: small, High: small}}
 		rows = append(rows, yearRow{Mode: year.Mode{Risk: sum, Tried: true}, noInterval: true})
 	}
 	return rows
-}
-
-// downtime prints the minutes of a row.
-func (row yearRow) downtime(of *year.Result) string {
-	if !row.Tried {
-		return "no trial, up to " + rough(row.BadMinutes.High, budgetRoundingLimits(of)...)
-	}
-	return formatEstimate(row.BadMinutes, budgetRoundingLimits(of)...)
 }

@@ -1,5 +1,5 @@
-// Package inquiry answers the three questions of the lab's designer by the code of review, spof
-// and find --most, and imports what is dropped on the page.
+// Package inquiry answers the three questions of the lab's designer with the answers of review, spof
+// and find --most, and imports what is dropped on the page. Their words are those of the commands.
 //
 // Each answer names the command that gives its numbers. A browser is several times slower than a
 // terminal, so a question tells what it knows on the way. None says "met" or "none" before that is final: the

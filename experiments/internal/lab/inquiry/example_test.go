@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/systems"
 )
 
@@ -15,6 +16,6 @@ systems:
 load: {users: {calls: web, open: 20/s}}
 `
 	answer, err := inquiry.Ask(inquiry.Question{Sort: "spof", Name: "design", Text: design}, systems.Builtin(), func(inquiry.Progress) {})
-	fmt.Println(answer.Gist, answer.Marks, answer.Command, err)
+	fmt.Println(answer.Words[language.English].Gist, answer.Marks, answer.Command, err)
 	// Output: Single point of failure: db.1 [{db stops}] nines spof design.yaml <nil>
 }

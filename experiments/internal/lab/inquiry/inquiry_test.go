@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,11 +12,13 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/report"
 	"nines/experiments/systems"
 	"nines/experiments/year"
@@ -41,6 +44,13 @@ expect: [fulfilled(users) >= 99%]
 // roomy is the design with cores to spare. No health check can then time out by chance, so spof needs no soak test.
 var roomy = strings.Replace(design, "cores: 1", "cores: 16", 1)
 
+func english(a inquiry.Answer) layout.Brief { return a.Words[language.English] }
+
+// opening returns the verdict with all that stands beside it.
+func opening(a inquiry.Answer) string {
+	return english(a).Headline + " " + strings.Join(english(a).Texts[layout.OnVerdict], " ")
+}
+
 // ask returns the answers on the way, and then the whole one.
 func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inquiry.Answer) {
 	share := 0.0
@@ -56,11 +66,11 @@ func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inqui
 		t.Fatalf("%d answers come first, and then %v", len(interim), err)
 	}
 	for _, a := range interim {
-		if hasVerdict := a.Review != nil && a.Review.Step != inquiry.Availability; hasVerdict {
-			if a.Tone != whole.Tone || a.Gist != whole.Gist {
-				t.Errorf("the verdict changes from %s to %s", a.Gist, whole.Gist)
+		if hasVerdict := a.Review != nil && a.Review.Step != answer.AvailabilityStep; hasVerdict {
+			if a.Tone != whole.Tone || english(a).Gist != english(whole).Gist {
+				t.Errorf("the verdict changes from %s to %s", english(a).Gist, english(whole).Gist)
 			}
-		} else if a.Tone == inquiry.Good || strings.Contains(a.Headline.English, " is met") || strings.Contains(string(a.Gist), "No single point") {
+		} else if a.Tone == layout.Good || strings.Contains(opening(a), "meets its goal") || strings.Contains(english(a).Gist, "No single point") {
 			t.Errorf("an answer on the way reassures: %+v", a)
 		}
 	}
@@ -68,8 +78,8 @@ func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inqui
 }
 
 // served plays a finding, and returns the share of the requests between two seconds that succeeded.
-func served(t *testing.T, f inquiry.Finding, from, to float64) float64 {
-	file, err := decode.File("play", []byte(f.Play.Text), nil, registry)
+func served(t *testing.T, play *inquiry.Play, from, to float64) float64 {
+	file, err := decode.File("play", []byte(play.Text), nil, registry)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,10 +98,10 @@ func served(t *testing.T, f inquiry.Finding, from, to float64) float64 {
 	return good / all
 }
 
-func checkOutage(t *testing.T, f inquiry.Finding) {
+func checkOutage(t *testing.T, play *inquiry.Play) {
 	t.Helper()
-	if before, after := served(t, f, 0, f.Play.At-1), served(t, f, f.Play.At, f.Play.At+5); before != 1 || after != 0 {
-		t.Errorf("%v of the requests succeed before %s, and %v after it", before, f.Name, after)
+	if before, after := served(t, play, 0, play.At-1), served(t, play, play.At, play.At+5); before != 1 || after != 0 {
+		t.Errorf("%v of the requests succeed before the failure, and %v after it:\n%s", before, after, play.Text)
 	}
 }
 
@@ -106,18 +116,18 @@ func decoded(t *testing.T, text string) *experiments.File {
 func TestWhatStopsIt(t *testing.T) {
 	tier.Middle(t)
 	interim, whole := ask(t, "spof", roomy)
-	if want := []inquiry.Mark{{"db", "stops"}, {"a", "stops"}}; !slices.Equal(whole.Marks, want) || !slices.Equal(interim[0].Marks, want[:1]) || whole.Tone != inquiry.Bad {
+	if want := []inquiry.Mark{{"db", "stops"}, {"a", "stops"}}; !slices.Equal(whole.Marks, want) || !slices.Equal(interim[0].Marks, want[:1]) || whole.Tone != layout.Bad {
 		t.Errorf("the marks are %v, and at first %v", whole.Marks, interim[0].Marks)
 	}
-	checkOutage(t, whole.Findings[0])
-	if _, whole = ask(t, "spof", strings.NewReplacer("b: 0}", "b: 0, c: 0}", "replicas: 1", "replicas: 3").Replace(roomy)); whole.Marks != nil || whole.Tone != inquiry.Good {
+	checkOutage(t, whole.Plays[0])
+	if _, whole = ask(t, "spof", strings.NewReplacer("b: 0}", "b: 0, c: 0}", "replicas: 1", "replicas: 3").Replace(roomy)); whole.Marks != nil || whole.Tone != layout.Good {
 		t.Errorf("with three replicas: %+v", whole)
 	}
 }
 
 func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
 	tier.Middle(t)
-	if _, whole := ask(t, "spof", strings.Replace(roomy, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, `no request reaches "db"`) {
+	if _, whole := ask(t, "spof", strings.Replace(roomy, ", calls: {db: {}}", "", 1)); !slices.Contains(english(whole).Facts, `no request reaches "db"`) {
 		t.Errorf("got %+v", whole)
 	}
 }
@@ -147,17 +157,23 @@ func TestHowManyNines(t *testing.T) {
 	shared := strings.Replace(design, "5/s", "5/s, arrivals: constant", 1) + "study: {variants: {one: {}, other: {}}}"
 	interim, whole := ask(t, "review", shared)
 	// The only database is down for one hour in 90 days and an hour: 3.33 nines.
-	if whole.Gist != "3.3 nines" || whole.Tone != inquiry.Good || whole.Command != "nines review design.yaml --variant one" || interim[0].Command != whole.Command {
+	if english(whole).Gist != "3.3 nines" || whole.Tone != layout.Good || whole.Command != "nines review design.yaml --variant one" || interim[0].Command != whole.Command {
 		t.Errorf("got %+v, and at first %+v", whole, interim[0])
 	}
-	checkOutage(t, whole.Findings[0])
+	checkOutage(t, whole.Plays[0])
 	if r := whole.Review; r.Improved != nil || r.NextGoal != "99.99%" || r.Assumed || r.Step != "" {
 		t.Errorf("a design that meets its goal gets %+v", r)
 	}
-	alone, err := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget, Variants: 1}.Estimate(decoded(t, shared).Variants[0])
-	want := present.YearBrief(alone)
-	if leading, _ := want.Caveats.Split(); err != nil || leading.After(want.Headline) != strings.ReplaceAll(whole.Notes[0].English, "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
-		t.Errorf("without answers on the way: %+v, %v", want, err)
+	alone, err := answer.Estimator{Options: year.Options{Seed: 1}, Budget: answer.YearBudget, Variants: 1}.Estimate(decoded(t, shared).Variants[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := present.Document(answer.NewYears(decoded(t, shared), answer.Stamp{}, 1, []answer.OneYear{alone}), present.Source{}).Brief()
+	if got := english(whole); got.Texts[layout.OnVerdict][0] != want.Texts[layout.OnVerdict][0] || !reflect.DeepEqual(got.Findings, want.Findings) {
+		t.Errorf("got %+v, and without answers on the way %+v", got, want)
+	}
+	if text := fmt.Sprint(english(whole).Findings[0].Says); !strings.Contains(text, "243 (243 to 244)") {
+		t.Errorf("the first finding says %s", text)
 	}
 }
 
@@ -170,15 +186,15 @@ measure: {to: 20s}
 expect: [yield(users) >= 99.99%]
 `)
 	for _, a := range append(interim, whole) {
-		if w := a.Review.Words[language.English]; !a.Review.Assumed || !strings.Contains(w.Qualification, "assum") || !strings.Contains(w.Page, "90d") {
-			t.Errorf("during %q, the rates are not named: %s", a.Review.Step, w.Qualification)
-		} else if strings.Contains(w.Qualification, "Interrupted") {
-			t.Errorf("a review that goes on says %q", w.Qualification)
+		if !a.Review.Assumed || !strings.Contains(opening(a), "uses assumed") || !strings.Contains(a.Review.Pages[language.English], "90d") {
+			t.Errorf("during %q, the rates are not named: %s", a.Review.Step, opening(a))
+		} else if strings.Contains(opening(a), "Interrupted") {
+			t.Errorf("a review that goes on says %q", opening(a))
 		}
 	}
-	checkOutage(t, whole.Findings[0])
+	checkOutage(t, whole.Plays[0])
 	if !slices.Equal(whole.Marks, []inquiry.Mark{{Name: "web", Sort: "stops"}}) || interim[len(interim)-1].Review.Improved == nil {
-		t.Fatalf("got the marks %v, and %q", whole.Marks, whole.Review.Words[language.English].Outlook)
+		t.Fatalf("got the marks %v, and %q", whole.Marks, english(whole).Texts[layout.OnAdvice])
 	}
 	if text := whole.Review.Improved[0]; !strings.HasPrefix(text, "# Ours.") || decoded(t, text).Variants[0].System("web").Options.Places().Machines() < 2 {
 		t.Errorf("the first remedy gives\n%s", text)
@@ -188,16 +204,17 @@ expect: [yield(users) >= 99.99%]
 func TestTheFirstEstimateHasTheOnlyMachine(t *testing.T) {
 	tier.Middle(t)
 	s := decoded(t, strings.Replace(design, "each(db)", "each(all)", 1)).Variants[0]
-	var heard []present.OneYear
-	y := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget / 100, Variants: 1}
+	var heard []answer.OneYear
+	y := answer.Estimator{Options: year.Options{Seed: 1}, Budget: answer.YearBudget / 100, Variants: 1}
 	unheard, err := y.Estimate(s)
-	y.Interim = func(one present.OneYear) { heard = append(heard, one) }
+	y.Interim = func(one answer.OneYear) { heard = append(heard, one) }
 	whole, other := y.Estimate(s)
 	if err != nil || other != nil || !bytes.Equal(report.Encode(whole), report.Encode(unheard)) {
 		t.Fatalf("estimates on the way change the result, or: %v, %v", err, other)
 	}
-	rows := present.YearBrief(heard[0]).Rows
-	if rows[0].Name != "wear: db" || !rows[0].Mode.Tried || rows[1].Mode.Tried {
+	rows := present.Document(&answer.AllYears{OneYear: heard[0]}, present.Source{}).Brief().Findings
+	isUntried := func(row layout.Finding) bool { return strings.Contains(fmt.Sprint(row.Says), "no trial") }
+	if rows[0].Key != "wear: db" || isUntried(rows[0]) || !isUntried(rows[1]) {
 		t.Errorf("the first estimate has %+v", rows)
 	}
 }
@@ -208,12 +225,12 @@ func TestHowMuchItCarries(t *testing.T) {
 	for load, want := range map[string][2]float64{"open: 2/s, arrivals: constant": {9.5, 10}, "closed: {clients: 2}": {9, 9}} {
 		_, whole := ask(t, "most", "systems: {web: {kind: service, service: 100ms}}\nload: {users: {calls: web, "+load+"}}\n"+
 			"faults: {wear: {crash: web, mtbf: 10d, mttr: 1d}}\nmeasure: {to: 20s}")
-		most, err := strconv.ParseFloat(strings.TrimSuffix(strings.TrimPrefix(string(whole.Gist), "Up to "), "/s"), 64)
-		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(whole.Headline.English, `excludes the fault "wear"`) {
+		most, err := strconv.ParseFloat(strings.TrimSuffix(strings.TrimPrefix(english(whole).Gist, "Up to "), "/s"), 64)
+		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(opening(whole), `excludes the fault "wear"`) {
 			t.Fatalf("got %+v", whole)
 		}
-		if share := served(t, whole.Findings[0], 0, 1e6); share >= 0.99 {
-			t.Errorf("%v of the requests succeed in\n%s", share, whole.Findings[0].Play.Text)
+		if share := served(t, whole.Plays[0], 0, 1e6); share >= 0.99 {
+			t.Errorf("%v of the requests succeed in\n%s", share, whole.Plays[0].Text)
 		}
 	}
 }
@@ -228,7 +245,7 @@ systems:
   api: {kind: service, cores: 2, service: 100ms}
 load: {users: {calls: events, open: 5/s, arrivals: constant}}
 measure: {to: 20s}`)
-	if !strings.Contains(whole.Headline.English, "such as the consumers of a log") {
+	if !strings.Contains(opening(whole), `Bottleneck: the asynchronous work of "events"`) {
 		t.Errorf("got %+v", whole)
 	}
 }
@@ -267,7 +284,7 @@ func TestAnotherArchitectureGetsNoVerdict(t *testing.T) {
 	for _, sort := range []string{"spof", "review", "most"} {
 		question := inquiry.Question{Sort: sort, Name: "design", Text: text, Variant: decoded(t, text).Variants[0].Name}
 		a, err := inquiry.Ask(question, registry, func(inquiry.Progress) {})
-		if err != nil || a.Tone != inquiry.Open || a.Gist != "Undecided" || !strings.Contains(a.Headline.English, "Redis Cluster") {
+		if err != nil || a.Tone != layout.Open || english(a).Gist != "Undecided" || !strings.Contains(opening(a), "Redis Cluster") {
 			t.Errorf("%s: %+v, %v", sort, a, err)
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/year"
 	"nines/sim"
@@ -65,11 +64,13 @@ const (
 // schedule has the keys of a fault that say when it strikes.
 var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "stagger", "follows", "wait", "chance", "if", "availability", "assumed"}
 
-func (a *asking) playRisk(row present.BriefRow) *Play {
-	if _, known := a.plays[row.Name]; !known {
-		a.plays[row.Name] = a.strike(row.Mode)
+// playRisk plays the failure mode of a name. A row that sums several has none.
+func (a *asking) playRisk(all []year.Mode, name string) *Play {
+	i := slices.IndexFunc(all, func(m year.Mode) bool { return m.Name == name })
+	if _, known := a.plays[name]; !known && i >= 0 {
+		a.plays[name] = a.strike(&all[i])
 	}
-	return a.plays[row.Name]
+	return a.plays[name]
 }
 
 // strike returns the design in which the faults of a row of its year strike, and no others that strike once.

@@ -5,48 +5,32 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/failure/remedy"
+	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/year"
 )
 
 // Reviewed is what the designer shows of a review beside its year.
 type Reviewed struct {
-	Step     Step   `json:"step"`     // that is under way; empty at the end
-	Assumed  bool   `json:"assumed"`  // the design has no failure rates, so typical ones were used
-	NextGoal string `json:"nextGoal"` // the next whole nine, if the design needs no remedy for its goal
+	Step     answer.Step `json:"step"`     // that is under way; empty at the end
+	Assumed  bool        `json:"assumed"`  // the design has no failure rates, so typical ones were used
+	NextGoal string      `json:"nextGoal"` // the next whole nine, if the design needs no remedy for its goal
 
 	// Improved has the scenario after each remedy and those before it.
-	Improved []string                          `json:"improved"`
-	Words    map[language.Language]ReviewWords `json:"words"`
-}
+	Improved []string `json:"improved"`
 
-// ReviewWords is a review in one language.
-type ReviewWords struct {
-	Verdict       string        `json:"verdict"`
-	Qualification string        `json:"qualification"`
-	Remedies      []RemedyWords `json:"remedies"`
-	Outlook       []string      `json:"outlook"` // what the remedies reach, and what they leave
-	Capacity      string        `json:"capacity"`
-
-	// Page comes with each answer, because a worker that is stopped can say nothing more.
-	Page string `json:"page"`
-}
-
-// RemedyWords is a remedy in one language.
-type RemedyWords struct {
-	Title     string   `json:"title"`
-	Saves     string   `json:"saves"`
-	Machines  string   `json:"machines"`
-	Drawbacks []string `json:"drawbacks"`
-	Cautions  []string `json:"cautions"`
+	// Pages come with each answer, because a worker that is stopped can say nothing more.
+	Pages map[language.Language]string `json:"pages"`
 }
 
 // steps each have an equal part of the progress bar.
-var steps = []Step{Availability, Remedies, Capacity}
+var steps = []answer.Step{answer.AvailabilityStep, answer.RemediesStep, answer.CapacityStep}
 
 func (a *asking) review() (Answer, error) {
 	if a.assumed = !rates.HasRisk(a.scenario); a.assumed {
@@ -57,16 +41,16 @@ func (a *asking) review() (Answer, error) {
 		i := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == a.Variant })
 		a.file, a.scenario = file, file.Variants[i]
 	}
-	how := Review{Registry: a.registry, File: a.file, Text: a.Text}
-	how.Year = Year{Options: year.Options{Seed: seed, Workers: workers, Memory: memory}, Budget: YearBudget, Variants: 1}
-	how.Advanced = func(step Step, share float64) {
+	how := answer.Reviewer{Registry: a.registry, File: a.file, Text: a.Text, Redesign: sketch.Redesign, Label: present.MeasureLabel}
+	how.Estimator = answer.Estimator{Options: year.Options{Seed: seed, Workers: workers, Memory: memory}, Budget: answer.YearBudget, Variants: 1}
+	how.Advanced = func(step answer.Step, share float64) {
 		a.advance((float64(slices.Index(steps, step)) + share) / float64(len(steps)))
 	}
-	how.Known = func(r *present.Review) { a.tell(Progress{a.share, new(a.reviewed(*r))}) }
-	how.Interim = func(one present.OneYear) {
+	how.Known = func(r *answer.Review) { a.tell(Progress{a.share, new(a.reviewed(*r))}) }
+	how.Interim = func(one answer.OneYear) {
 		one.Variant, one.Assumed = a.Variant, rates.Assumed(a.scenario)
 		one.Interrupt()
-		how.Known(&present.Review{OneYear: one, Advice: remedy.Advice{Status: remedy.Unfinished}, Unfinished: true})
+		how.Known(&answer.Review{OneYear: one, Advice: remedy.Advice{Status: remedy.Unfinished}, Unfinished: true})
 	}
 	r, err := how.Of(a.scenario)
 	if err != nil {
@@ -75,58 +59,37 @@ func (a *asking) review() (Answer, error) {
 	return a.reviewed(*r), nil
 }
 
-func (a *asking) reviewed(r present.Review) Answer {
-	r.Stamp, r.Seed = present.Stamp{Format: present.Format, Tool: tool.Name, Warnings: a.file.DataWarnings}, seed
+func (a *asking) reviewed(r answer.Review) Answer {
+	r.Stamp, r.Seed = answer.StampOf(a.file, tool.Name), seed
 	r.Qualify(a.file)
-	out := a.answer(present.YearBrief(r.OneYear), toneOf(r.OneYear), a.command("review", a.only()...), a.playRisk)
-	out.Headline, out.Notes = language.Pair{}, slices.Insert(out.Notes, 0, out.Headline) // the review's verdict is shorter
+	beside := func(l language.Language) layout.Document {
+		return present.Document(&r, present.Source{File: a.file, Language: l, Running: r.Unfinished})
+	}
+	out := worded(beside, a.command("review", a.only()...), func(name string) *Play { return a.playRisk(r.AsJudged().Modes, name) })
 	for _, system := range r.SinglePoints() {
 		out.Marks = append(out.Marks, Mark{system, "stops"})
 	}
-	out.Review = &Reviewed{Step: stepOf(&r), Assumed: a.assumed, Words: map[language.Language]ReviewWords{}}
+	out.Review = &Reviewed{Step: stepOf(&r), Assumed: a.assumed, Pages: make(map[language.Language]string)}
 	if r.Advice.Status == remedy.NotNeeded && r.Advice.Limits == nil {
 		out.Review.NextGoal = nextNine(max(r.Goal, r.Judged().Availability.Value))
 	}
 	for _, one := range r.Advice.Remedies {
 		out.Review.Improved = append(out.Review.Improved, one.Text)
 	}
-	for _, l := range []language.Language{language.English, language.Chinese} {
-		out.Review.Words[l] = a.wordsOf(&r, l)
+	for l := range out.Words { // a page that is saved does not go on, so it says that it was interrupted
+		out.Review.Pages[l] = string(present.Document(&r, present.Source{File: a.file, Language: l}).HTML())
 	}
 	return out
 }
 
-func (a *asking) wordsOf(r *present.Review, l language.Language) ReviewWords {
-	b := r.BriefIn(l)
-	w := ReviewWords{Verdict: b.Verdict, Qualification: b.Qualification, Capacity: b.Capacity}
-	w.Outlook = append([]string{b.Advice.Summary}, b.Advice.Limits...)
-	w.Page = string(r.Page(present.Source{File: a.file, Language: l}))
-	for _, one := range b.Advice.Remedies {
-		w.Remedies = append(w.Remedies, RemedyWords{one.Title, one.Saves, one.Machines, one.Drawbacks, one.Cautions})
-	}
-	return w
-}
-
-func toneOf(one present.OneYear) Tone {
-	switch missed, undecided := one.Verdict(); {
-	case missed:
-		return Bad
-	case undecided || one.Interrupted:
-		return Open
-	case one.Goal > 0:
-		return Good
-	}
-	return Plain
-}
-
-func stepOf(r *present.Review) Step {
+func stepOf(r *answer.Review) answer.Step {
 	switch {
 	case r.Interrupted:
-		return Availability
+		return answer.AvailabilityStep
 	case r.Advice.Status == remedy.Unfinished:
-		return Remedies
+		return answer.RemediesStep
 	case r.Unfinished:
-		return Capacity
+		return answer.CapacityStep
 	}
 	return ""
 }

@@ -111,12 +111,14 @@ export type Inquiry = { sort: Sort; name: string; text: string; variant: string;
 export type Play = { text: string; at: number };
 export type Sign = { name: string; sort: "stops" | "degrades" | "undecided" | "bottleneck" };
 export type Answer = {
-  gist: Text; facts: List<Text>; tone: "plain" | "good" | "open" | "bad"; headline: Text; findings: List<{ name: Text; says: Text; play: Play | null }>; marks: List<Sign>; notes: List<Text>; command: string;
-  review: Review | null;
+  tone: Said["tone"]; words: Record<Language, Brief>; plays: List<Play | null>; marks: List<Sign>; command: string; review: Review | null;
 };
-export type Remedy = { title: string; saves: string; machines: string; drawbacks: List<string>; cautions: List<string> };
-export type ReviewWords = { verdict: string; qualification: string; remedies: List<Remedy>; outlook: string[]; capacity: string; page: string };
-export type Review = { step: "availability" | "remedies" | "capacity" | ""; assumed: boolean; nextGoal: string; improved: List<string>; words: Record<Language, ReviewWords> };
+export type Said = { label: string; text: string; tone: "" | "good" | "open" | "bad" };
+export type Brief = {
+  gist: string; facts: List<string>; headline: string; findings: List<{ name: string; says: List<Said> }>; cards: List<{ title: string; says: List<Said> }>;
+  texts: Partial<Record<"verdict" | "advice" | "capacity" | "notes", List<string>>>;
+};
+export type Review = { step: "availability" | "remedies" | "capacity" | ""; assumed: boolean; nextGoal: string; improved: List<string>; pages: Record<Language, string> };
 export type Imported = { text: string; headline: Text; cautions: List<Text>; doubts: List<{ text: Text; command: string }>; notes: List<Text> };
 
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };

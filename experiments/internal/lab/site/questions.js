@@ -2,9 +2,9 @@
 import { byId, element, fill, keep, save, setText } from "./dom.js";
 import { Engine, Stopped } from "./engine.js";
 import { ReviewView } from "./review.js";
-import { asLocalized, language, pick, say } from "./texts.js";
+import { asLocalized, language, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
-/** @import { Answer, Change, Design, Edit, Play, Inquiry, Review, Sort } from "./protocol.js" */
+/** @import { Answer, Change, Design, Edit, Play, Inquiry, Sort } from "./protocol.js" */
 
 /** @typedef {{answer?: Answer, refusal?: () => string, share: number, reached: number, whole: boolean}} Known of one variant; reached counts the answers that have led to this one */
 /** @typedef {{name: string, text: string}} Subject */
@@ -78,7 +78,7 @@ export class Questions {
    * @param {string} variant
    */
   #saveReport(variant) {
-    const page = this.#of("review", variant)?.answer?.review?.words[language].page;
+    const page = this.#of("review", variant)?.answer?.review?.pages[language];
     if (page) save(`${[this.#subject.name, variant].filter((name) => name).join("-")}.html`, "text/html", page);
     return Boolean(page);
   }
@@ -211,15 +211,15 @@ export class Questions {
       const purpose = gists.children.length === 0 && { spof: say("aboutSpof"), review: say("aboutReview"), most: say("aboutMost") }[sort];
       const about = sort === "review" && this.#awaited !== null ? say("reportFollows") : purpose;
       this.#showDetails(details, sort, known, design, about);
-      this.#showReview(details.review, known?.answer?.review ?? null, design, ask);
+      this.#showReview(details.review, known?.answer ?? null, design, ask);
     }
     if (design) this.#isBack = false;
   }
 
-  /** @param {ReviewView} view @param {Review | null} review @param {Design | null} design @param {HTMLElement} ask gets the focus of a button that goes */
-  #showReview(view, review, design, ask) {
+  /** @param {ReviewView} view @param {Answer | null} answer @param {Design | null} design @param {HTMLElement} ask gets the focus of a button that goes */
+  #showReview(view, answer, design, ask) {
     const reviewed = this.#subject.text;
-    view.show(review, {
+    view.show(answer, {
       download: () => design && this.download(design),
       apply: (edit) => {
         ask.focus();
@@ -239,12 +239,15 @@ export class Questions {
    */
   #showDetails({ headline, findings, rates, method, notes }, sort, known, design, about) {
     const answer = known?.answer;
-    const words = answer ? pick(answer.headline) : (known?.refusal?.() ?? "");
-    fill(headline, [words, about], () => [about && element("p.hint", about), ...words.split("\n\n").map((paragraph) => element("p.headline", paragraph))]);
-    const all = answer?.findings ?? [];
-    keep(findings, all, ({ name, play }) => name.en + Boolean(play), ({ play }) => element("li", element(play ? "button" : "div"))).forEach((row, i) => {
+    const words = answer?.words[language];
+    const [lead, texts] = words ? [words.headline, words.texts.verdict ?? []] : ["", (known?.refusal?.() ?? "").split("\n\n")];
+    fill(headline, [lead, texts, about], () => [
+      about && element("p.hint", about), lead && element("p.headline", element("b", lead)), ...texts.map((text) => element("p.headline", text)),
+    ]);
+    const all = (words?.findings ?? []).map((finding, i) => ({ ...finding, key: answer?.words.en.findings?.[i].name, play: answer?.plays?.[i] ?? null }));
+    keep(findings, all, ({ key, play }) => `${key}${Boolean(play)}`, ({ play }) => element("li", element(play ? "button" : "div"))).forEach((row, i) => {
       const [{ name, says, play }, line] = [all[i], /** @type {HTMLElement} */ (row.firstElementChild)];
-      fill(line, [name, says], () => [play && "▶ ", element("b", pick(name)), " ", element("span", pick(says))]);
+      fill(line, [name, says], () => [play && "▶ ", element("b", name), " ", element("span.says", ...(says ?? []).map(({ label, text }) => element("span", element("small", label), ` ${text} `)))]);
       line.title = play ? say("playIt") : "";
       line.onclick = play && (() => ((this.#played = row.dataset.key), this.page.play(play)));
       if (row.dataset.key === this.#played && this.#isBack) line.focus();
@@ -257,8 +260,8 @@ export class Questions {
     ]);
     method.hidden = !answer;
     setText(method.children[0], say("method"));
-    fill(notes, [answer?.notes, answer?.command, known?.whole], () => [
-      ...(answer?.notes ?? []).map((note) => element("p", pick(note))), element("p", known?.whole ? say("sameCommand") : say("laterCommand")), element("code.command", answer?.command),
+    fill(notes, [words?.texts.notes, answer?.command, known?.whole], () => [
+      ...(words?.texts.notes ?? []).map((note) => element("p", note)), element("p", known?.whole ? say("sameCommand") : say("laterCommand")), element("code.command", answer?.command),
     ]);
   }
 }
@@ -278,5 +281,6 @@ function gist(known, doing) {
   const step = known?.answer?.review?.step;
   const next = step === "remedies" ? say("tryingRemedies") : step === "capacity" ? say("findingCapacity") : say("firstAnswer");
   const state = doing ? (known?.answer ? next : doing) : known?.answer ? say("stoppedAnswer") : say("stoppedEarly");
-  return [known?.answer && element(`b.${known.answer.tone}`, pick(known.answer.gist)), !known?.whole && element("span.hint.partial", ` ${state}`), element("small", (known?.answer?.facts ?? []).map(pick).join(" · "))];
+  const words = known?.answer?.words[language];
+  return [words && element(`b.${known?.answer?.tone || "plain"}`, words.gist), !known?.whole && element("span.hint.partial", ` ${state}`), element("small", (words?.facts ?? []).join(" · "))];
 }

@@ -10,8 +10,8 @@ import (
 // Redesign returns the text in which a variant has the sites, systems, loads and faults of a design. As
 // after an action, its comments and its other variants stay. What else does not fit the new design,
 // such as a value of an axis, is adjusted, and there is a sentence for each adjustment.
-func Redesign(source Source, design *document.Node, reg *experiments.Registry) (text string, adjustments []string, err error) {
-	opened, err := open(source, reg)
+func Redesign(name, original, variant string, design *document.Node, reg *experiments.Registry) (text string, adjustments []string, err error) {
+	opened, err := open(Source{Name: name, Text: original, Variant: variant}, reg)
 	if err != nil {
 		return "", nil, err
 	}

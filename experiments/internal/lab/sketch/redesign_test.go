@@ -62,7 +62,7 @@ func TestRedesignAdjustsWhatNoLongerFits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			reg := systems.Builtin()
 			design := scenariotest.Decode(t, reg, blog, machines+"=2", "faults.wear.crash=each(web+web.balancer)")
-			text, said, err := sketch.Redesign(sketch.Source{Text: blog + c.more + "\n"}, design.Written, reg)
+			text, said, err := sketch.Redesign("", blog+c.more+"\n", "", design.Written, reg)
 			if err != nil {
 				t.Fatal(err)
 			}

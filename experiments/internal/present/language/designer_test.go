@@ -15,11 +15,13 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/answer"
 	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/experiments/systems"
@@ -72,6 +74,10 @@ func demandChinese(t *testing.T, texts []string) {
 	}
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(texts))) {
 		got, whole := zh.Lookup(text)
+		if section, part, isPart := strings.Cut(text, "]"); isPart && strings.HasPrefix(section, "[") {
+			got = zh.Part(section[1:], part)
+			text, whole = part, got != part
+		}
 		if !whole && !asWritten.MatchString(text) {
 			t.Errorf("zh lacks:\n< %s", text)
 		}
@@ -183,13 +189,33 @@ func TestActionsAreTranslated(t *testing.T) {
 	demandChinese(t, acted(t))
 }
 
-// answered returns the answers to a question, with the interim ones and the titles of plays.
+// demandNoEnglish names the texts of an answer that have not been translated whole.
+func demandNoEnglish(t *testing.T, b layout.Brief) {
+	t.Helper()
+	texts := append([]string{b.Gist, b.Headline}, b.Facts...)
+	for _, some := range b.Texts {
+		texts = append(texts, some...)
+	}
+	for _, f := range b.Findings {
+		texts = append(texts, f.Name)
+		for _, cell := range f.Says {
+			texts = append(texts, cell.Label, cell.Text)
+		}
+	}
+	for _, text := range texts {
+		if english.MatchString(quoted.ReplaceAllString(text, "，")) {
+			t.Errorf("the answer has English: %s", text)
+		}
+	}
+}
+
+// answered checks the answers to a question, the interim ones too. It returns the titles of their plays.
 func answered(t *testing.T, sort, design string) (all []string) {
 	hear := func(a inquiry.Answer) {
-		all = append(all, told(a, nil)...)
-		for _, f := range a.Findings {
-			if f.Play != nil {
-				doc, err := document.Parse("play", []byte(f.Play.Text))
+		demandNoEnglish(t, a.Words[zh])
+		for _, play := range a.Plays {
+			if play != nil {
+				doc, err := document.Parse("play", []byte(play.Text))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -209,20 +235,17 @@ func answered(t *testing.T, sort, design string) (all []string) {
 	return all
 }
 
-// shortYear returns what is said of a year with a small budget, also if that is too small.
+// shortYear checks what is said of a year with a small budget. It returns the refusal if that is too small.
 func shortYear(t *testing.T) (all []string) {
 	f, err := decode.File("small", []byte(smallDesign), nil, systems.Builtin())
 	if err != nil {
 		t.Fatal(err)
 	}
-	hear := func(one present.OneYear) {
-		b := present.YearBrief(one)
-		all = slices.Concat(all, []string{b.Gist, b.Headline}, b.Facts, b.Notes)
-		for _, row := range b.Rows {
-			all = append(all, row.Name, row.Says)
-		}
+	hear := func(one answer.OneYear) {
+		y := answer.NewYears(f, answer.Stamp{}, 1, []answer.OneYear{one})
+		demandNoEnglish(t, present.Document(y, present.Source{Language: zh}).Brief())
 	}
-	y := inquiry.Year{Options: year.Options{Seed: 1, Workers: 1}, Budget: 400 * time.Millisecond, Variants: 1, Interim: hear}
+	y := answer.Estimator{Options: year.Options{Seed: 1, Workers: 1}, Budget: 400 * time.Millisecond, Variants: 1, Interim: hear}
 	one, err := y.Estimate(f.Variants[0])
 	if err != nil {
 		t.Fatal(err)

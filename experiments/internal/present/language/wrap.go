@@ -69,3 +69,15 @@ func canBreakBetween(before, after rune) bool {
 
 // isOpening reports whether r is an opening bracket or quotation mark.
 func isOpening(r rune) bool { return unicode.In(r, unicode.Ps, unicode.Pi) }
+
+// Join makes a paragraph of sentences that are translated already. Some may be empty.
+func Join(sentences ...string) (text string) {
+	for _, sentence := range sentences {
+		if text == "" || sentence == "" {
+			text += sentence
+		} else {
+			text = Rejoin(text, sentence)
+		}
+	}
+	return text
+}

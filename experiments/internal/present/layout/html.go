@@ -1,7 +1,6 @@
 package layout
 
 import (
-	"cmp"
 	_ "embed"
 	"html"
 	"strconv"
@@ -28,20 +27,15 @@ const head = `<!DOCTYPE html>
 // HTML returns the page.
 func (d Document) HTML() []byte {
 	w := &writer{escape: html.EscapeString}
-	w.add(head, cmp.Or(d.Language, "en"), d.Title)
+	w.add(head, d.Language.Tag(), d.Title)
 	w.WriteString("<style>\n" + theme.CSS + style + "</style>\n</head>\n<body>\n")
 	w.add("<header><p>nines · %s</p><h1>%s</h1></header>\n<main>\n", d.Kind, d.Title)
-	for _, s := range d.Sections {
-		if len(s.Blocks) == 0 {
-			continue
-		}
+	for _, s := range d.cut(Detail) {
 		w.add("<section")
 		w.optional(` id="%s"`, s.ID)
 		w.add(">\n")
 		w.optional("<h2>%s</h2>\n", s.Title)
-		for _, b := range s.Blocks {
-			b.html(w)
-		}
+		w.html(s.Blocks...)
 		w.add("</section>\n")
 	}
 	w.add("</main>\n")
@@ -50,21 +44,27 @@ func (d Document) HTML() []byte {
 	return w.Bytes()
 }
 
-func (p Paragraph) html(w *writer) { w.optional("<p>%s</p>\n", string(p)) }
-func (n Note) html(w *writer)      { w.optional("<p class=\"note\">%s</p>\n", string(n)) }
-func (h Heading) html(w *writer)   { w.optional("<h3>%s</h3>\n", string(h)) }
-func (c Code) html(w *writer)      { w.optional("<pre>%s</pre>\n", string(c)) }
-
-func (v Verdict) html(w *writer) {
-	w.add(`<div class="verdict %s">`, string(v.Tone))
-	w.optional(`<p class="subject">%s</p>`, v.Subject)
-	w.add("<h2>%s</h2>\n", v.Headline)
-	Paragraph(v.Text).html(w)
-	w.add(`<dl class="numbers">`)
-	for _, n := range v.Numbers {
-		w.add("<div><dt>%s</dt><dd><b>%s</b> <small>%s</small></dd></div>\n", n.Label, n.Value, n.Detail)
+func (w *writer) html(blocks ...Block) {
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case Lead:
+			w.optional("<p><b>%s</b></p>\n", string(b))
+		case Paragraph:
+			w.optional("<p>%s</p>\n", string(b))
+		case Note:
+			w.optional("<p class=\"note\">%s</p>\n", string(b))
+		case Heading:
+			w.optional("<h3>%s</h3>\n", string(b))
+		case Code:
+			w.optional("<pre>%s</pre>\n", string(b))
+		case Card:
+			w.add("<article><h3>%s. %s</h3>\n", strconv.Itoa(b.Number), b.Title)
+			w.html(b.Blocks...)
+			w.add("</article>\n")
+		case interface{ html(*writer) }:
+			b.html(w)
+		}
 	}
-	w.add("</dl></div>\n")
 }
 
 func (l List) html(w *writer) {
@@ -78,31 +78,59 @@ func (l List) html(w *writer) {
 	w.add("</ul>\n")
 }
 
+func (f Folded) html(w *writer) {
+	w.add("<details")
+	if f.Open {
+		w.add(" open")
+	}
+	w.add("><summary>%s</summary>\n<div", f.Title)
+	w.optional(` id="%s"`, f.ID) // a link expands <details> only if its target is inside the hidden part
+	w.add(">\n")
+	w.html(f.Blocks...)
+	w.add("</div></details>\n")
+}
+
+func (v Verdict) html(w *writer) {
+	w.add(`<div class="verdict %s">`, string(v.Tone))
+	w.optional(`<p class="subject">%s</p>`, v.Subject)
+	w.add("<h2>%s</h2>\n", v.Headline)
+	w.html(Paragraph(v.Text))
+	w.add(`<dl class="numbers">`)
+	for _, n := range v.Numbers {
+		w.add("<div><dt>%s</dt><dd><b>%s</b> <small>%s</small></dd></div>\n", n.Label, n.Value, n.Detail)
+	}
+	w.add("</dl></div>\n")
+}
+
 func (all Terms) html(w *writer) {
 	w.add(`<dl class="terms">`)
 	for _, t := range all {
-		if t.Text != "" {
-			w.add("<dt>%s</dt><dd>%s</dd>\n", t.Label, t.Text)
-		}
+		w.optional("<dt>%s</dt>", t.Label)
+		w.add("<dd>%s</dd>\n", t.Text)
 	}
 	w.add("</dl>\n")
 }
 
 func (t Table) html(w *writer) {
-	columns := t.Filled()
-	if columns == nil {
+	if t.Columns == nil {
 		return
 	}
-	w.add("<table>\n<thead><tr>")
-	for _, i := range columns {
-		w.add(`<th scope="col">%s</th>`, t.Columns[i])
+	w.add("<table>\n")
+	w.optional("<caption>%s</caption>\n", t.Caption)
+	w.add("<thead><tr>")
+	for _, column := range t.Columns {
+		w.add(`<th scope="col">%s</th>`, column.Title)
 	}
 	w.add("</tr></thead>\n<tbody>\n")
 	for _, row := range t.Rows {
-		w.add("<tr>")
-		for _, i := range columns {
-			w.add(`<td data-is="%s">`, t.Columns[i]) // on narrow screens, CSS shows this label instead of the header
-			row[i].html(w)
+		if row.IsPart {
+			w.add(`<tr class="part">`)
+		} else {
+			w.add("<tr>")
+		}
+		for i, cell := range row.Cells {
+			w.add(`<td data-is="%s">`, t.Columns[i].Title) // on narrow screens, CSS shows this label instead of the header
+			cell.html(w)
 			w.add("</td>")
 		}
 		w.add("</tr>\n")
@@ -151,14 +179,6 @@ func (p Picture) html(w *writer) {
 	w.WriteString(`<div class="full">` + p.Wide + "</div></div>\n")
 	w.optional(`<figcaption class="note">%s</figcaption>`, p.Caption)
 	w.add("</figure>\n")
-}
-
-func (c Card) html(w *writer) {
-	w.add("<article><h3>%s</h3>\n", c.Title)
-	for _, b := range c.Blocks {
-		b.html(w)
-	}
-	w.add("</article>\n")
 }
 
 func (d Diff) html(w *writer) {

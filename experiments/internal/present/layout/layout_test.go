@@ -9,7 +9,10 @@ import (
 
 func Example() {
 	d := Document{Kind: "Design review", Title: "shop", Sections: []Section{{Title: "Failure modes", Blocks: []Block{
-		Table{Columns: []string{"Fault", "Minutes", "Data loss"}, Rows: [][]Cell{{{Text: "wear"}, {Text: "12", Detail: "11 to 13"}, {}}}},
+		Table{
+			Columns: []Column{{Title: "Fault"}, {Title: "Minutes"}, {Title: "Data loss"}},
+			Rows:    []Row{{Cells: []Cell{{Text: "wear"}, {Text: "12", Detail: "11 to 13"}, {}}}},
+		},
 	}}}}
 	fmt.Print(string(d.Markdown()))
 	// Output:
@@ -27,12 +30,13 @@ func everywhere(x string) Document {
 	cells := []Cell{{Text: x, Detail: x}, {Text: x, Strong: true}, {Text: x, Link: x}}
 	blocks := []Block{
 		Verdict{Subject: x, Headline: x, Text: x, Numbers: []Number{{x, x, x}}},
-		Paragraph(x), Note(x), Heading(x), List{x}, Terms{{x, x}},
-		Table{Columns: []string{x, x, x}, Rows: [][]Cell{cells}},
+		Paragraph(x), Note(x), Heading(x), List{x}, Lead(x), Terms{{Label: x, Text: x}},
+		Table{Columns: []Column{{Title: x}, {Title: x}, {Title: x}}, Rows: []Row{{Cells: cells}}},
 		Picture{Wide: "<svg></svg>", Alt: x, Caption: x},
 		Card{Title: x, Blocks: []Block{Paragraph(x)}},
+		Folded{Title: x, Blocks: []Block{Paragraph(x)}},
 	}
-	return Document{Language: x, Kind: x, Title: x, Footer: x, Sections: []Section{{ID: x, Title: x, Blocks: blocks}}}
+	return Document{Kind: x, Title: x, Footer: x, Sections: []Section{{ID: x, Title: x, Blocks: blocks}}}
 }
 
 func TestTextsStayTextInHTML(t *testing.T) {

@@ -2,6 +2,7 @@ package layout
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -9,15 +10,11 @@ import (
 func (d Document) Markdown() []byte {
 	w := &writer{escape: markdownText}
 	w.add("## %s: %s\n", d.Kind, d.Title)
-	for _, s := range d.Sections {
-		if len(s.Blocks) > 0 {
-			w.optional("\n### %s\n", s.Title)
-		}
-		for _, b := range s.Blocks {
-			b.markdown(w)
-		}
+	for _, s := range d.cut(Summary) {
+		w.optional("\n### %s\n", s.Title)
+		w.markdown(s.Blocks...)
 	}
-	Note(d.Footer).markdown(w)
+	w.markdown(Note(d.Footer))
 	return w.Bytes()
 }
 
@@ -37,21 +34,40 @@ func markdownText(text string) string {
 	return unlinked.Replace(listMarker.ReplaceAllString(text, `$1\$2`))
 }
 
-func (p Paragraph) markdown(w *writer) { w.optional("\n%s\n", string(p)) }
-func (n Note) markdown(w *writer)      { Paragraph(n).markdown(w) }
-func (h Heading) markdown(w *writer)   { w.optional("\n#### %s\n", string(h)) }
-func (c Code) markdown(w *writer)      { w.fenced("", string(c)) }
-func (Picture) markdown(*writer)       {}
+func (w *writer) markdown(blocks ...Block) {
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case Lead:
+			w.optional("\n**%s**\n", string(b))
+		case Paragraph:
+			w.optional("\n%s\n", string(b))
+		case Note:
+			w.markdown(Paragraph(b))
+		case Heading:
+			w.optional("\n#### %s\n", string(b))
+		case Code:
+			w.fenced("", string(b))
+		case Card:
+			w.add("\n#### %s. %s\n", strconv.Itoa(b.Number), b.Title)
+			w.markdown(b.Blocks...)
+		case Folded:
+			w.markdown(Heading(b.Title))
+			w.markdown(b.Blocks...)
+		case interface{ markdown(*writer) }:
+			b.markdown(w)
+		}
+	}
+}
 
 func (v Verdict) markdown(w *writer) {
 	w.optional("\n## %s\n", v.Subject)
 	w.add("\n**%s**", v.Headline)
 	w.optional(" %s", v.Text)
 	w.add("\n")
-	numbers := Table{Rows: make([][]Cell, 1)}
+	numbers := Table{Rows: make([]Row, 1)}
 	for _, n := range v.Numbers {
-		numbers.Columns = append(numbers.Columns, n.Label)
-		numbers.Rows[0] = append(numbers.Rows[0], Cell{Text: n.Value, Detail: n.Detail, Strong: true})
+		numbers.Columns = append(numbers.Columns, Column{Title: n.Label})
+		numbers.Rows[0].Cells = append(numbers.Rows[0].Cells, Cell{Text: n.Value, Detail: n.Detail, Strong: true})
 	}
 	numbers.markdown(w)
 }
@@ -66,44 +82,45 @@ func (l List) markdown(w *writer) {
 }
 
 func (all Terms) markdown(w *writer) {
-	w.add("\n")
-	for _, t := range all {
-		if t.Text != "" {
-			w.add("- **%s**: %s\n", t.Label, t.Text)
+	for i, t := range all {
+		if t.Label == "" {
+			w.add(" %s", t.Text)
+		} else {
+			w.add("\n- **%s**: %s", t.Label, t.Text)
+		}
+		if i == len(all)-1 {
+			w.add("\n")
 		}
 	}
 }
 
 func (t Table) markdown(w *writer) {
-	columns := t.Filled()
-	if columns == nil {
+	if t.Columns == nil {
 		return
 	}
+	w.markdown(Paragraph(t.Caption))
 	w.add("\n|")
-	for _, i := range columns {
-		w.add(" %s |", t.Columns[i])
+	for _, column := range t.Columns {
+		w.add(" %s |", column.Title)
 	}
-	w.WriteString("\n|" + strings.Repeat("---|", len(columns)))
+	w.WriteString("\n|" + strings.Repeat("---|", len(t.Columns)))
 	for _, row := range t.Rows {
 		w.add("\n|")
-		for _, i := range columns {
-			if row[i].Strong {
-				w.optional(" **%s**", row[i].Text)
+		if row.IsPart {
+			w.add(" &emsp;")
+		}
+		for _, cell := range row.Cells {
+			if cell.Strong {
+				w.optional(" **%s**", cell.Text)
 			} else {
-				w.optional(" %s", row[i].Text)
+				w.optional(" %s", cell.Text)
 			}
-			w.optional(" (%s)", row[i].Detail)
+			w.optional(" (%s)", cell.Detail)
 			w.add(" |")
 		}
 	}
 	w.add("\n")
-}
-
-func (c Card) markdown(w *writer) {
-	Heading(c.Title).markdown(w)
-	for _, b := range c.Blocks {
-		b.markdown(w)
-	}
+	w.markdown(Note(t.more))
 }
 
 func (d Diff) markdown(w *writer) {

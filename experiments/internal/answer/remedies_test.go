@@ -1,0 +1,228 @@
+package answer_test
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/internal/answer"
+	"nines/experiments/internal/failure/remedy"
+	"nines/experiments/internal/lab/sketch"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/experiments/year"
+	"nines/sim"
+	"nines/sim/tier"
+)
+
+func reviewing(t *testing.T, text string, goal float64, settings ...string) answer.Reviewer {
+	t.Helper()
+	reg := systems.Builtin()
+	return answer.Reviewer{
+		Redesign: sketch.Redesign, Label: func(e experiments.Expression) string { return e.Text },
+		Estimator: answer.Estimator{Options: year.Options{Goal: goal, Seed: 1}, Budget: answer.YearBudget, Variants: 1},
+		Registry:  reg, File: scenariotest.Decode(t, reg, text, settings...), Text: text,
+	}
+}
+
+func verdict(t *testing.T, text string, goal float64, seed uint64) *answer.Review {
+	t.Helper()
+	r := reviewing(t, text, goal)
+	r.Seed = seed
+	review, err := r.Verdict(r.File.Variants[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return review
+}
+
+// advised reviews the first variant, and stops before the capacity.
+func advised(t *testing.T, text string, goal float64, settings ...string) *answer.Review {
+	t.Helper()
+	var done atomic.Bool
+	r := reviewing(t, text, goal, settings...)
+	r.Interrupted = done.Load
+	r.Known = func(review *answer.Review) { done.Store(review.Advice.Status != remedy.Unfinished) }
+	review, err := r.Of(r.File.Variants[0])
+	if !errors.Is(err, sim.ErrInterrupted) {
+		t.Fatal(err)
+	}
+	return review
+}
+
+func changesOf(r remedy.Remedy) string {
+	var all []string
+	for _, c := range r.Changes {
+		all = append(all, strings.TrimSpace(c.ID+" "+c.System))
+	}
+	return strings.Join(all, " + ")
+}
+
+// small is sound as it is. Its load is light, to keep the tests quick.
+const small = `# Our shop.
+sites: {a: 1, b: 1, c: 1}
+systems:
+  db: {kind: postgres, replicas: 3} # the orders
+  auth: {kind: service, machines: 3, check: 5s}
+  web: {like: auth, calls: {auth: {timeout: 200ms}, db: {timeout: 500ms}}}
+load: {users: {calls: web, rate: 3/s, deadline: 1s}}
+faults:
+  zone-a: {crash: a, mtbf: 1y, mttr: 4h}
+measure: {to: 20s}
+`
+
+func TestRemedies(t *testing.T) {
+	tier.Middle(t)
+	const wear = "faults={zone-a: ~, wear: {mtbf: 1y, mttr: 4h, "
+	for name, c := range map[string]struct {
+		settings []string
+		want     string // the remedies, the status and the limits
+		inText   string
+	}{
+		"sound": {want: "not-needed"},
+		"only together": {
+			settings: []string{"systems.db.replicas={a: 1}", "systems.auth.machines={a: 3}", "systems.web.machines=6"},
+			want:     "replicas db + spread auth, reaches-goal", inText: "like: auth",
+		},
+		"the rate of the only machine goes to the new ones": {
+			settings: []string{"systems.db.replicas=1", wear + "crash: db}}"},
+			want:     "replicas db, reaches-goal", inText: "crash: each(db)",
+		},
+		"a rule on losses": {
+			settings: []string{"systems.db.replicas=1", "expect=[lost(db) = 0]"},
+			want:     "replicas db + synchronous db, reaches-goal", inText: "synchronous_mode",
+		},
+		"a rule on latency": {
+			settings: []string{"systems.auth.machines={a: 3}", "systems.web={machines: {a: 3}, calls: {db: ~}}", "links={default: 50ms, local: 1ms, internet: 1ms}", `expect=["latency(users) < 20ms"]`},
+			want:     "exhausted, none-helps",
+		},
+		"a provider": {
+			settings: []string{"faults={zone-a: ~, sla: {crash: auth, availability: 99.9%, mttr: 1h}}"},
+			want:     "exhausted, provider",
+		},
+		"one host": {
+			settings: []string{"sites={b: ~, c: ~}"},
+			want:     "sites, reaches-goal", inText: "zone-c: {crash: c",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			advice := advised(t, small, 0.9999, c.settings...).Advice
+			var got []string
+			for _, r := range advice.Remedies {
+				got = append(got, changesOf(r))
+				if !strings.Contains(r.Text, c.inText) || !strings.Contains(r.Text, "# the orders") {
+					t.Errorf("the text lacks %q or its comments:\n%s", c.inText, r.Text)
+				}
+				if fourHours := 240.0; math.Abs(r.Saves.Value-fourHours) > 0.05*fourHours {
+					t.Errorf("it saves %v, want the four hours of the fault", r.Saves)
+				}
+			}
+			got = append(got, string(advice.Status))
+			for _, l := range advice.Limits {
+				got = append(got, string(l.Reason))
+			}
+			if strings.Join(got, ", ") != c.want {
+				t.Errorf("got %q, want %s; rejected: %+v", got, c.want, advice.Rejected)
+			}
+		})
+	}
+}
+
+func TestEachLoadsGoalIsJudged(t *testing.T) {
+	tier.Middle(t)
+	review := advised(t, `
+systems: {shop: {kind: service}, till: {kind: service}}
+load: {browse: {calls: shop, rate: 3/s}, buy: {calls: till, rate: 3/s}}
+faults: {wear: {crash: till, mtbf: 30d, mttr: 1h}}
+measure: {to: 1m}
+expect: [yield(browse) >= 99.9%, yield(buy) >= 99.99%]`, 0)
+	missed, _ := review.Verdict()
+	if limits := review.Advice.Limits; !missed || len(limits) != 1 || limits[0].Reason != remedy.OtherGoal || !slices.Equal(review.NeverCrash, []string{"shop"}) {
+		t.Errorf("missed: %t, with %+v and %v, although till is down for 0.14%% of the time", missed, limits, review.NeverCrash)
+	}
+}
+
+func TestRemediesWithoutAFailedMachine(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems:
+  api: {kind: service, machines: 2, queue: 10, service: 100ms, check: 5s}
+  web: {kind: service, calls: {api: {timeout: 900ms}}}
+load: {users: {calls: web, rate: 4/s, deadline: 2s, reads: 100%}}
+faults: {wear: {crash: each(api), mtbf: 180d, mttr: 10m}}
+measure: {to: 1m}`
+	for setting, want := range map[string]string{
+		"load.users.surge={at: 1h, every: 7d, for: 10m, times: 8}": "headroom api",
+		"systems.api.errors=1%": "retry web",
+	} {
+		if a := advised(t, text, 0.9995, setting).Advice; len(a.Remedies) != 1 || changesOf(a.Remedies[0]) != want {
+			t.Errorf("%s: got %+v, want %s", setting, a, want)
+		}
+	}
+}
+
+// Crashes alone miss the goal, and must not end the work before the far larger cause is seen.
+func TestVerdictSeesLateRequestsWithoutAFault(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {web: {kind: service, machines: 2, service: exponential(200ms), check: 5s}}
+load: {users: {calls: web, rate: 7/s, deadline: 2s}}
+faults: {wear: {crash: each(all), mtbf: 90d, mttr: 1h}}
+measure: {to: 1h}`
+	scenariotest.Expect(t, systems.Builtin(), text, "yield(users) < 99%", "faults=~")
+	for seed := range uint64(3) {
+		if got := verdict(t, text, 0.999, seed).Availability; got.Value > 0.99 {
+			t.Errorf("seed %d: %v, although a plain run is below 99%%", seed, got)
+		}
+	}
+}
+
+// Rare errors cost 789 minutes, and no remedy removes them. They must neither be overlooked, nor hide what a second machine saves.
+func TestRareErrorsHideNoRemedy(t *testing.T) {
+	tier.Middle(t)
+	review := advised(t, small, 0.9999, "systems.web.errors=0.15%", "systems.db.replicas=1")
+	if down := review.BadMinutes; down.Low > 789+240 || down.High < 789+240 {
+		t.Errorf("the downtime is %v", down)
+	}
+	if all := review.Advice.Remedies; len(all) != 1 || math.Abs(all[0].Saves.Value-240) > 12 {
+		t.Errorf("got %+v, want one that saves 240 minutes", review.Advice)
+	}
+}
+
+func TestCapacityLeavesOutTheFaultsOfARun(t *testing.T) {
+	tier.Middle(t)
+	r := reviewing(t, `
+systems: {web: {kind: service, service: 10ms}}
+load:
+  users: {calls: web, rate: 20/s}
+  brief: {calls: web, rate: 1/s, to: 2s}
+faults: {once: {crash: web, at: 5s, for: 5s}, wear: {crash: web, mtbf: 90d, mttr: 1h}}
+measure: {to: 20s}`, 0.99)
+	r.Budget /= 5
+	review, err := r.Of(r.File.Variants[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	if most := review.Capacity.Most; most == nil || *most < 80 || *most > 100 {
+		t.Errorf("want nearly 100/s: %s", review.Capacity.Headline())
+	}
+}
+
+// The improved text is the design that was simulated, and its other variants are as they were.
+func TestImprovedTextRepeatsTheYear(t *testing.T) {
+	tier.Middle(t)
+	text := small + "study: {variants: {lone: {systems.db.replicas: 1}, pair: {systems.db.replicas: 2}}}\n"
+	remedies := advised(t, strings.ReplaceAll(text, "\n", "\r\n"), 0.9999, "links.default=3ms").Advice.Remedies
+	if len(remedies) != 1 || !strings.Contains(remedies[0].Text, "pair: {systems.db.replicas: 2}") || !strings.Contains(remedies[0].Text, "default: 3ms") {
+		t.Fatalf("got %+v", remedies)
+	}
+	promised, again := remedies[0].Leaves, verdict(t, remedies[0].Text, 0.9999, 2)
+	if !again.Met || again.BadMinutes.Low > promised.High || again.BadMinutes.High < promised.Low {
+		t.Errorf("it has %v minutes with another seed, and %v were promised", again.BadMinutes, promised)
+	}
+}
