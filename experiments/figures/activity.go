@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/scenarios/activity"
 	"nines/plots"
@@ -140,7 +141,7 @@ func folded(r activity.Record, site string) string {
 // notes returns what there is to say of some runs, each sentence once. It names the runs
 // unless the sentence holds for all.
 func notes(runs []firstRun, note func(activity.Record) string) (sentences []string) {
-	for _, alike := range grouped(runs, func(r firstRun) string { return note(r.Record) }) {
+	for _, alike := range grouping.By(runs, func(r firstRun) string { return note(r.Record) }) {
 		var names []string
 		for _, r := range alike {
 			names = append(names, r.name)

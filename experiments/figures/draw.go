@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
@@ -40,7 +41,7 @@ type Missing struct {
 
 // Remarks says what is missing, each reason once.
 func Remarks(missing []Missing) (remarks []string) {
-	for _, alike := range grouped(missing, func(m Missing) string { return m.Why }) {
+	for _, alike := range grouping.By(missing, func(m Missing) string { return m.Why }) {
 		var which []string
 		for _, m := range alike {
 			which = words.Once(which, fmt.Sprintf("%d (%s)", m.Number, m.Kind))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/report"
 )
 
@@ -53,7 +54,7 @@ func (p *picture) together(facets []facet, linesMax int) []facet {
 // groups parts the points of a facet by what has a line of its own.
 func (p *picture) groups(f facet) [][]int {
 	lines := append([]string{p.By}, f.also...)
-	return grouped(f.points, func(point int) string { return p.place(point, lines) })
+	return grouping.By(f.points, func(point int) string { return p.place(point, lines) })
 }
 
 // all returns the points of the variants that the figure shows. A variant that lacks the axis X is a
@@ -104,7 +105,7 @@ func (a *artist) at(point int, dimension string) string {
 // values returns the different values of some points in one dimension, in the
 // order of the study.
 func (a *artist) values(points []int, dimension string) (values []string) {
-	for _, alike := range grouped(points, func(point int) string { return a.at(point, dimension) }) {
+	for _, alike := range grouping.By(points, func(point int) string { return a.at(point, dimension) }) {
 		values = append(values, a.at(alike[0], dimension))
 	}
 	return values
@@ -142,7 +143,7 @@ func (p *picture) facets(shown ...string) (facets []facet) {
 			divided = append(divided, dimension)
 		}
 	}
-	for _, points := range grouped(p.all(), func(point int) string { return p.place(point, divided) }) {
+	for _, points := range grouping.By(p.all(), func(point int) string { return p.place(point, divided) }) {
 		facets = append(facets, facet{points: points, label: p.label(points[0], divided, report.ShortPath), words: p.style.Words(p.seriesAt(points[0], divided))})
 	}
 	if more := len(facets) - facetsMax; more > 0 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -44,7 +45,7 @@ func (p *picture) measured() {
 
 // alike groups the measures that can share an axis.
 func (p *picture) alike(points []int) [][]experiments.Expression {
-	return grouped(p.expressions(p.Y, points), axisUnit)
+	return grouping.By(p.expressions(p.Y, points), axisUnit)
 }
 
 // mark is one measure at one point of the study, and its place along the lower axis.

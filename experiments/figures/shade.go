@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/grouping"
 	"nines/plots"
 	"nines/sim"
 	"nines/sim/words"
@@ -34,7 +35,7 @@ type struck struct {
 func (p *picture) shade(points []int) (s shade) {
 	var unshaded []string
 	var absent []struck
-	for _, alike := range grouped(append(p.strikes(points), p.surges(points)...), func(s struck) string { return s.fault }) {
+	for _, alike := range grouping.By(append(p.strikes(points), p.surges(points)...), func(s struck) string { return s.fault }) {
 		different := slices.DeleteFunc(slices.Clone(alike), func(s struck) bool { return len(s.bands) == 0 })
 		for _, one := range alike {
 			switch {
@@ -65,7 +66,7 @@ func shadeCaption(unshaded []string, absent []struck) string {
 		sentences = append(sentences, "The timing of "+words.List(words.Quoted(unshaded), "and")+" differs between runs, so it is not shaded.")
 	}
 	where := func(s struck) string { return strings.Join(words.Quoted(s.who), ", ") }
-	for _, alike := range grouped(absent, where) {
+	for _, alike := range grouping.By(absent, where) {
 		var faults []string
 		for _, one := range alike {
 			faults = append(faults, one.fault)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/present/chart"
 	"nines/experiments/internal/scenarios/axes"
 	"nines/plots"
@@ -31,7 +32,7 @@ func (p *picture) timelines() {
 	}
 	for _, f := range p.alikeStruck(p.facets(shown...)) {
 		// A scenario whose runs are longer has longer parts of time.
-		for _, alike := range grouped(p.series(f.points), func(s experiments.Series) time.Duration { return s.Bucket }) {
+		for _, alike := range grouping.By(p.series(f.points), func(s experiments.Series) time.Duration { return s.Bucket }) {
 			p.timeline(f, alike)
 		}
 	}
@@ -43,7 +44,7 @@ func (p *picture) alikeStruck(facets []facet) (divided []facet) {
 	for _, f := range facets {
 		groups := [][]int{f.points}
 		if p.By == byLoad {
-			groups = grouped(f.points, func(point int) string { return fmt.Sprint(p.shade([]int{point}).bands) })
+			groups = grouping.By(f.points, func(point int) string { return fmt.Sprint(p.shade([]int{point}).bands) })
 		}
 		for _, points := range groups {
 			part := facet{points: points, label: f.label, words: f.words}
@@ -63,27 +64,11 @@ func (p *picture) alikeStruck(facets []facet) (divided []facet) {
 
 // panels returns how many panels there are if each variant has its own.
 func (p *picture) panels() int {
-	measures := grouped(p.series(p.all()), func(s experiments.Series) string {
+	measures := grouping.By(p.series(p.all()), func(s experiments.Series) string {
 		rest, _ := unloaded(s.Expression)
 		return rest
 	})
 	return len(measures) * len(p.values(p.all(), byVariant))
-}
-
-// grouped parts a list by a key; groups come in the order of their first
-// elements.
-func grouped[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
-	at := make(map[K]int)
-	for _, one := range all {
-		k := key(one)
-		i, known := at[k]
-		if !known {
-			i = len(groups)
-			at[k], groups = i, append(groups, nil)
-		}
-		groups[i] = append(groups[i], one)
-	}
-	return groups
 }
 
 // series returns what the picture draws of some points, each once.
@@ -170,7 +155,7 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 		measures = append(measures, s.Expression)
 	}
 	var titles []string
-	for _, alike := range grouped(measures, func(m experiments.Expression) string { return m.Measure.Name }) {
+	for _, alike := range grouping.By(measures, func(m experiments.Expression) string { return m.Measure.Name }) {
 		titles = append(titles, chart.MidSentence(p.style.Subject(common(alike))))
 	}
 	s := sheet{facet: f, what: short(measures), title: chart.Capital(p.say("{1} over time", p.style.List(titles...)))}
@@ -178,7 +163,7 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 	from, to := p.style.Period(window.From.Sub(sim.Start), window.To.Sub(sim.Start))
 	isPart := to-from < window.To.Sub(window.From)
 	var panels []plots.Panel
-	for _, tracks := range grouped(p.tracks(f, series), func(t track) string { return t.panel }) {
+	for _, tracks := range grouping.By(p.tracks(f, series), func(t track) string { return t.panel }) {
 		panels = append(panels, p.panel(&s, tracks))
 		if isPart {
 			within(panels[len(panels)-1].Series, from-series[0].Bucket+1, to-1)

@@ -8,6 +8,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -97,14 +98,8 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 }
 
 // gather returns the lines that have the same key, the most costly first.
-func gather[Key comparable](lines []*estimate.Line, key func(*estimate.Line) Key) (all [][]*estimate.Line) {
-	places := make(map[Key]int)
-	for _, l := range lines {
-		if _, known := places[key(l)]; !known {
-			places[key(l)], all = len(all), append(all, nil)
-		}
-		all[places[key(l)]] = append(all[places[key(l)]], l)
-	}
+func gather[Key comparable](lines []*estimate.Line, key func(*estimate.Line) Key) [][]*estimate.Line {
+	all := grouping.By(lines, key)
 	slices.SortStableFunc(all, func(a, b []*estimate.Line) int { return cmp.Compare(sum(b).Minutes, sum(a).Minutes) })
 	return all
 }

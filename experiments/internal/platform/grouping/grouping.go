@@ -1,8 +1,8 @@
 package grouping
 
 // By groups elements with equal keys, in the order in which the keys first occur.
-func By[T any](all []T, key func(T) string) (groups [][]T) {
-	index := make(map[string]int)
+func By[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
+	index := make(map[K]int)
 	for _, one := range all {
 		k := key(one)
 		if _, known := index[k]; !known {
