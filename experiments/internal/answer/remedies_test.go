@@ -141,7 +141,7 @@ load: {browse: {calls: shop, rate: 3/s}, buy: {calls: till, rate: 3/s}}
 faults: {wear: {crash: till, mtbf: 30d, mttr: 1h}}
 measure: {to: 1m}
 expect: [yield(browse) >= 99.9%, yield(buy) >= 99.99%]`, 0)
-	missed, _ := review.Verdict()
+	missed := review.Verdict() == answer.Missed
 	if limits := review.Advice.Limits; !missed || len(limits) != 1 || limits[0].Reason != remedy.OtherGoal || !slices.Equal(review.NeverCrash, []string{"shop"}) {
 		t.Errorf("missed: %t, with %+v and %v, although till is down for 0.14%% of the time", missed, limits, review.NeverCrash)
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -172,8 +173,8 @@ func TestHowManyNines(t *testing.T) {
 	if got := english(whole); got.Texts[layout.OnVerdict][0] != want.Texts[layout.OnVerdict][0] || !reflect.DeepEqual(got.Findings, want.Findings) {
 		t.Errorf("got %+v, and without answers on the way %+v", got, want)
 	}
-	if text := fmt.Sprint(english(whole).Findings[0].Says); !strings.Contains(text, "243 (243 to 244)") {
-		t.Errorf("the first finding says %s", text)
+	if text := fmt.Sprint(english(whole).Findings); !regexp.MustCompile(`min a year 243\b`).MatchString(text) || regexp.MustCompile(`\[\d`).MatchString(text) {
+		t.Errorf("the findings say %s", text)
 	}
 }
 

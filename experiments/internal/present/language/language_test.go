@@ -52,9 +52,6 @@ func TestParse(t *testing.T) {
 
 // sentences are what the program composes, with the translation; empty: it stays English.
 var sentences = [][2]string{
-	{"There may be more: the permits of web were still filling up.", "可能还有更多：web 的许可仍在被逐渐占满。"},
-	{"There may be more: the adaptive permits of web were still filling up.", "可能还有更多：web 的自适应许可仍在被逐渐占满。"},
-	{"There may be more: the pooled connections of web were still filling up.", "可能还有更多：web 的连接池仍在被逐渐占满。"},
 	{"0% of requests from \"left\" succeeded within the deadline during \"cut\" with abd and majority-lww, and 100% with one.",
 		"cut 期间，left 的请求可用性为 0%（abd 和 majority-lww）和 100%（one）。"},
 	{"30,000 calls from \"users\" had the result \"failed\" with none, 90 with resilience4j and 10 with gobreaker.",

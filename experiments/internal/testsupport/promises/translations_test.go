@@ -26,7 +26,6 @@ var mayTranslateComposed = map[string]string{
 	"figures.tasks":        "figures.add needs the title in English",
 	"language.Measure":     "Expression.Label, which is public, fills the label of a measure in English",
 	"cli.close":            "older than the rule: the last line of nines grade",
-	"inquiry.answer":       "older than the rule: the fact that no request reaches a system",
 	"sketch.fields":        "older than the rule: the unit of a field",
 	"sketch.roleLabel":     "older than the rule: a label of the designer",
 	"sketch.routingForm":   "older than the rule: a label of the designer",
