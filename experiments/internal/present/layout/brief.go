@@ -81,8 +81,8 @@ func (b *Brief) take(block Block, l language.Language) (texts []string) {
 	case List:
 		return slices.Clone(block)
 	case Terms:
-		for _, t := range block.joined(l) {
-			texts = append(texts, t.Text)
+		for _, part := range block.asBlocks(l) {
+			texts = append(texts, b.take(part, l)...)
 		}
 	case Card:
 		b.Cards = append(b.Cards, block.brief())

@@ -82,14 +82,17 @@ func (l List) markdown(w *writer) {
 }
 
 func (all Terms) markdown(w *writer) {
+	if len(all) > 0 {
+		w.add("\n")
+	}
 	for i, t := range all {
-		if t.Label == "" {
-			w.add(" %s", t.Text)
-		} else {
-			w.add("\n- **%s**: %s", t.Label, t.Text)
-		}
-		if i == len(all)-1 {
-			w.add("\n")
+		switch isContinued := i+1 < len(all) && all[i+1].Label == ""; {
+		case t.Label == "":
+			w.add("  - %s\n", t.Text)
+		case isContinued:
+			w.add("- **%s**\n  - %s\n", t.Label, t.Text)
+		default:
+			w.add("- **%s**: %s\n", t.Label, t.Text)
 		}
 	}
 }

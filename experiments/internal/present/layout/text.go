@@ -58,9 +58,7 @@ func (t *terminal) blocks(blocks ...Block) {
 				t.item("- ", text)
 			}
 		case Terms:
-			for _, term := range b.joined(t.language) {
-				t.item("", term.Text)
-			}
+			t.blocks(b.asBlocks(t.language)...)
 		case Card:
 			t.item(strconv.Itoa(b.Number)+". ", b.paragraph(t.language))
 		case Folded:
@@ -95,16 +93,20 @@ func (t *terminal) item(marker, text string) {
 	}
 }
 
-// joined returns each term as one text, which has its label and its continuations.
-func (all Terms) joined(l language.Language) (joined Terms) {
-	for _, t := range all {
-		if last := len(joined) - 1; t.Label == "" && last >= 0 {
-			joined[last].Text = language.Join(joined[last].Text, t.Text)
+// asBlocks returns a paragraph for each term. One that has continuations becomes a list below its label.
+func (all Terms) asBlocks(l language.Language) (blocks []Block) {
+	for i := 0; i < len(all); i++ {
+		label, texts := all[i].Label, List{all[i].Text}
+		for ; i+1 < len(all) && all[i+1].Label == ""; i++ {
+			texts = append(texts, all[i+1].Text)
+		}
+		if len(texts) == 1 {
+			blocks = append(blocks, Paragraph(l.Format("{1}: {2}", label, texts[0])))
 		} else {
-			joined = append(joined, Term{Text: l.Format("{1}: {2}", t.Label, t.Text), Tone: t.Tone})
+			blocks = append(blocks, Paragraph(l.Format("{1}: {2}", label, "")), texts)
 		}
 	}
-	return joined
+	return blocks
 }
 
 // paragraph returns the title of a card and the texts of its terms, without their labels.
