@@ -13,8 +13,8 @@ func ranked(lists ...caveat.List) caveat.List { return slices.Concat(lists...).R
 // onlyOfRuns are the caveats about a scenario's measurement window, which year and spof do not use.
 var onlyOfRuns = []caveat.Code{caveat.MissedPeak, caveat.TooManyOperations}
 
-// WithoutWindow returns the caveats of a file, except those about its measurement window.
-func WithoutWindow(file *experiments.File) caveat.List { return file.Caveats.Without(onlyOfRuns...) }
+// withoutWindow returns the caveats of a file, except those about its measurement window.
+func withoutWindow(file *experiments.File) caveat.List { return file.Caveats.Without(onlyOfRuns...) }
 
 // RemarksWithoutWindow returns the warnings of a freshly decoded file, except those about its measurement
 // window. It relies on the order of file.Remarks: first the remarks on data files and ranges, then one

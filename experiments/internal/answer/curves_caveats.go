@@ -44,7 +44,7 @@ func (c *Curves) Qualify(file *experiments.File) {
 	for i := range all {
 		all[i].Where = c.ShortenToVariants(all[i].Where)
 	}
-	c.RankedCaveats = ranked(WithoutWindow(file), all)
+	c.RankedCaveats = ranked(withoutWindow(file), all)
 }
 
 // ShortenToVariants shortens a list of configuration names: if all configurations of a variant are listed,

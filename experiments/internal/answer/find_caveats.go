@@ -24,7 +24,7 @@ func (s *Search) Qualify(file *experiments.File) {
 	ofFile := file.Caveats
 	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return !g.Yearly }) {
 		// Yearly estimates do not use the scenario's measurement window, so drop the caveats about it.
-		ofFile = WithoutWindow(file)
+		ofFile = withoutWindow(file)
 	}
 	if chosen.File != nil && len(chosen.File.Variants) > 0 { // a stored search has none
 		s.Assumed = rates.Assumed(chosen.File.Variants[0])

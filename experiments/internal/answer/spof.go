@@ -124,7 +124,7 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 	}
 	all := caveat.Across(names, lists).Given(unanimous(w.All(), spofVerdict))
 	// spof does not use the scenario's measurement window or faults, so drop the caveats about them.
-	w.RankedCaveats = ranked(WithoutWindow(file).Without(caveat.CrashesHost), all)
+	w.RankedCaveats = ranked(withoutWindow(file).Without(caveat.CrashesHost), all)
 }
 
 // spofVerdict converts a status for ranking caveats: those that could overturn the verdict come first.

@@ -13,7 +13,7 @@ import (
 
 // Qualify ranks the caveats of the file and of all variants.
 func (y *AllYears) Qualify(file *experiments.File) {
-	y.RankedCaveats = y.caveatsWith(WithoutWindow(file), y.All())
+	y.RankedCaveats = y.caveatsWith(withoutWindow(file), y.All())
 }
 
 // CaveatsOf returns the ranked caveats of one of the variants, as if it were the only one.

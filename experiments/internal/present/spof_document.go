@@ -77,15 +77,11 @@ func (v spofView) verdict() layout.Verdict {
 	return verdict
 }
 
-// verdictSection returns the verdict on one variant, with its warnings and what can be done.
+// verdictSection returns the verdict on one variant, and what can be done.
 func (v spofView) verdictSection() layout.Section {
 	s, verdict := layout.Section{Topic: layout.OnVerdict}, v.verdict()
 	verdict.Text = language.Join(verdict.Text, leadingCaveats(v.RankedCaveats).In(v.Language))
-	s.Add(verdict)
-	for _, warning := range v.Warnings { // about data files; a terminal has them on standard error
-		s.Add(layout.Terms{{Label: v.say("Warning"), Text: warning, Priority: layout.Detail}})
-	}
-	s.Add(layout.List(v.spofNotes(v.Result)))
+	s.Add(verdict, layout.List(v.spofNotes(v.Result)))
 	return s
 }
 
