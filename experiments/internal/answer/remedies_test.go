@@ -209,7 +209,7 @@ measure: {to: 20s}`, 0.99)
 		t.Fatal(err)
 	}
 	if most := review.Capacity.Most; most == nil || *most < 80 || *most > 100 {
-		t.Errorf("want nearly 100/s: %s", review.Capacity.Headline())
+		t.Errorf("want nearly 100/s, got %+v", review.Capacity.Best)
 	}
 }
 
