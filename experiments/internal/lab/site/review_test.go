@@ -35,7 +35,7 @@ func TestARemedyIsAppliedAndUndone(t *testing.T) {
 	d.switchLanguage()
 	d.use(".ask[value=review]")
 	d.use(".raise")
-	d.wait(`text(".review .reviewed").includes("misses its goal of 99.99%") && $("#board [data-name=db] .sign.stops")`)
+	d.wait(`text(".review .headline").includes("misses its goal of 99.99%") && $("#board [data-name=db] .sign.stops")`)
 	whole := os.Getenv("NINES_LONG") != "" // the capacity takes most of a minute
 	if whole {
 		d.finish("review")
