@@ -9,7 +9,6 @@ import (
 	"nines/experiments/figures"
 	"nines/experiments/internal/answer"
 	"nines/experiments/internal/present/language"
-	"nines/experiments/internal/present/layout"
 	"nines/experiments/year"
 	"nines/plots"
 	"nines/sim/words"
@@ -51,11 +50,8 @@ func (y yearsView) figure() figures.Drawn {
 	} else if best.OmittedIsCalm {
 		unseen = "rare failures never seen"
 	}
-	title, caption := language.Join(y.variantVerdicts(all), v.verdict().Paragraph(y.Language)), v.whyUndecided()
-	for _, top := range v.causes([]layout.Priority{layout.Essential}) {
-		caption = language.Join(caption, top.Text)
-	}
-	caption = language.Join(caption, meaning)
+	title := language.Join(y.variantVerdicts(all), v.verdict().Paragraph(y.Language))
+	caption := language.Join(v.whyUndecided(), meaning)
 	f := plots.Budget{
 		Title: title, Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by " + parts,
 		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. The bound of the total includes failures " +
