@@ -16,7 +16,7 @@ const reviewLines = 20
 // What a review leaves out first if the screen is too small: the priorities of its first causes, remedies and
 // remaining limits. Further ones are only in a summary.
 var (
-	causePriorities  = []layout.Priority{2, 3, 6}
+	reviewedCauses   = causePriorities{2, 3, 6}
 	remedyPriorities = []layout.Priority{0, 4, 5, 7, 8}
 	limitPriorities  = []layout.Priority{1, 8}
 )
@@ -70,13 +70,13 @@ func (r reviewsView) document() layout.Document {
 // sections returns those of nines year with the advice and the capacity. A terminal has no room for the
 // failure modes and the assumptions, so it gets what matters most of them in their place.
 func (v reviewView) sections() []layout.Section {
-	verdict, modes, assumptions := v.verdictSection(causePriorities...), v.modesSection(), v.assumptionsSection()
+	verdict, modes, assumptions := v.verdictSection(reviewedCauses), v.modesSection(), v.assumptionsSection()
 	verdict.Add(layout.At(layout.Detail, layout.Terms{v.firstStep(), {Label: v.say("Assumed rates"), Text: v.assumedBreakEven()}}))
 	verdict.Add(layout.At(layout.Summary).Or(layout.List(v.urgentCaveats().EachIn(v.Language))))
 	modes.Add(v.shares(v.year)...)
 	modes.Blocks = []layout.Block{layout.At(layout.Summary, modes.Blocks...).Or(layout.Paragraph(v.risksDespiteMet()))}
 	unchecked := layout.Paragraph(v.caveats.Only(caveat.RulesNotJudged).In(v.Language))
-	ranges := layout.At(layout.Screen, layout.Note(v.say("Ranges are 95% confidence intervals.")))
+	ranges := layout.At(layout.Important, layout.Note(v.say("Ranges are 95% confidence intervals.")))
 	assumptions.Blocks = []layout.Block{layout.At(layout.Summary, assumptions.Blocks...).Or(unchecked, ranges)}
 	return []layout.Section{verdict, v.architectureSection(), v.adviceSection(), modes, v.capacitySection(), assumptions}
 }

@@ -104,12 +104,12 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 	page := visible(Document(r, src).HTML())
 	demandInOrder(t, page,
 		"misses its goal of 99.99%", "99.943%", "300 min", "Error budget 53 min", `incidents in "db"`,
-		`Crashes of the only machine of "db": 240`, `Outages of site "a": 60`, "First step Replicate",
+		`the only machine of "db" (a crash): 240`, `(an outage of site "a"): 60`, "First step Replicate",
 		"Architecture", "◆ no failure rate", "PostgreSQL", "single point of failure", "can lose data", "only at site a", "no failure rate",
 		`nines added the load balancers of "web"`, `the only machine of "db" and site "a".`,
 		"What to change first", "290 minutes a year (261 to 319)", "Adds 1 machine", "unnecessary failover", "+ systems.db.replicas: {a: 1, b: 1}",
 		"99.9981%", "That meets the goal", "Grow", "saves nothing",
-		"Failure modes", "all requests fail for 2 h", "none seen", "no trial at most 3.0 not simulated",
+		"Failure modes", "all requests fail for 2 h", "none seen", "not simulated at most 3.0 not simulated",
 		"Capacity", "between 150/s and 200/s; today's load is 50/s", `cores of "web", 80%`,
 		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", `web.balancer and site "b"`,
 		"within 1s", `Failures that begin in "pay"`, "kind: postgres",
@@ -220,7 +220,7 @@ func TestAReviewFitsAScreen(t *testing.T) {
 func TestAReviewThatCannotFitKeepsItsCauses(t *testing.T) {
 	r, _ := shopReview(t)
 	r.Advice.Remedies[0].Changes[0].Title = strings.Repeat("Replicate ", 200)
-	demandInOrder(t, onScreen(r), "misses its goal", "Largest causes", "1. Replicate")
+	demandInOrder(t, onScreen(r), "misses its goal", "Largest cause", "Second largest", "1. Replicate")
 }
 
 func TestTheRowsOfModesAddUp(t *testing.T) {
@@ -265,7 +265,7 @@ func TestNamesStayTextInAReview(t *testing.T) {
 func TestAReviewHasNoEnglishInChinese(t *testing.T) {
 	r, src := shopReview(t)
 	src.Language = language.Chinese
-	demandInOrder(t, visible(Document(r, src).HTML()), "主要原因 db 唯一的机器")
+	demandInOrder(t, visible(Document(r, src).HTML()), "最大的原因 db 唯一的机器")
 	if english := regexp.MustCompile(`.{0,40}\b(the|of|is|and|minutes)\b.{0,40}`).FindString(visible(Document(r, src).HTML())); english != "" {
 		t.Error(english)
 	}

@@ -51,8 +51,7 @@ func (v spofView) comparisonSection() (s layout.Section) {
 	for i, r := range v.Variants {
 		t.Add(layout.Cell{Text: r.Variant, Link: variantID(i)}, layout.Cell{Text: v.summary(r), Tone: v.alone(r).tone()})
 	}
-	others := layout.List(ofOtherVariants(v.RankedCaveats, v.Variant).EachIn(v.Language))
-	s.Add(t, layout.At(layout.Summary).Or(others))
+	s.Add(t, layout.At(layout.Summary).Or(v.insteadOfOtherVariants(v.RankedCaveats, v.Variant)...))
 	return s
 }
 

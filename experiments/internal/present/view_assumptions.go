@@ -188,8 +188,11 @@ func (v yearView) method() layout.List {
 // shortMethod is method for a terminal.
 func (v yearView) shortMethod() []string {
 	allowance := v.say(`"Unobserved" is an allowance for failures too rare to appear in the trials.`)
+	if hasOnlyBounds(v.year.Result) {
+		allowance = language.Join(allowance, v.say("The range of availability includes it."))
+	}
 	if v.year.Goal > 0 && answer.IsFarBelowUpperBound(v.year.Result) { // see numbersInWords
-		allowance = language.Join(allowance, v.say("The range of availability includes it. The error budget is {1} minutes.", v.errorBudget()))
+		allowance = language.Join(allowance, v.say("The error budget is {1} minutes.", v.errorBudget()))
 	}
 	trials := v.say("Ranges are 95% confidence intervals, from {1} trials (simulated incidents). More: nines explain risks", words.Grouped(v.year.Episodes))
 	return []string{v.stressTest(), allowance, trials}

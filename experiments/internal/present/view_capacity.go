@@ -87,7 +87,7 @@ func (v reviewView) capacitySection() layout.Section {
 		return s
 	}
 	// "codes" is the section of the translation catalog for lists of expectations.
-	notes := []string{v.say("Capacity is the highest sustained value of {1} that meets {2}, in the unchanged design and with no faults. `yield` is availability: the share of requests that succeed within the deadline.", c.Path, v.Part("codes", c.Goal)), v.Text(c.Doubt)}
+	notes := []string{v.say("Capacity is the highest sustained value of {1} that meets {2}, in the unchanged design and with no faults. `yield` is availability: the share of requests that succeed within the deadline.", c.Path, c.Goal), v.Text(c.Doubt)}
 	if c.HasUnmeasuredBottleneck() {
 		notes = append(notes, v.unmeasuredResource())
 	}

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/internal/platform/digits"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -74,7 +75,7 @@ func (v yearView) modeRow(m year.Mode, most float64) layout.Row {
 		c.downtime, c.share.Text = v.downtimeCell(down, most), shareOfBudget(v.year.Result, down.Value)
 	} else {
 		high := digits.Rough(m.BadMinutes.High, answer.BudgetLimits(v.year.Result)...)
-		c.downtime = layout.Cell{Text: v.say("no trial"), Detail: v.say("at most {1}", high)}
+		c.downtime = layout.Cell{Text: v.say("not simulated"), Detail: v.say("at most {1}", high)}
 	}
 	row := c.row()
 	row.Key = m.Name
@@ -214,15 +215,22 @@ func (v yearView) lossNote() string {
 		}
 		return v.say("No data loss was seen, which does not rule out up to {1} losses a year.", digits.Rough(y.LossInterval.High))
 	}
-	rate := digits.Rough(y.Losses)
-	if y.LossInterval != nil { // old folders lack it
-		rate = v.withDetail(v.estimate(*y.LossInterval))
-	}
-	note := v.say("Acknowledged data is lost about {1} times a year.", rate)
 	if countsLostWork := v.original.CountsAsyncWork() && len(y.Modes) > 0; countsLostWork {
-		return note
+		return v.lossRate()
 	}
-	return language.Join(note, v.say("That is not counted as downtime."))
+	return language.Join(v.lossRate(), v.say("Data loss is not counted as downtime."))
+}
+
+// lossRate says how often data is lost, unless the verdict does.
+func (v yearView) lossRate() string {
+	if leading, _ := v.caveats.Split(); leading.Only(caveat.DataLoss) != nil {
+		return ""
+	}
+	rate := digits.Rough(v.year.Losses)
+	if v.year.LossInterval != nil { // old folders lack it
+		rate = v.withDetail(v.estimate(*v.year.LossInterval))
+	}
+	return v.say("Acknowledged data is lost about {1} times a year.", rate)
 }
 
 // singleYears describes how downtime varies from year to year. It returns "" if the estimate is

@@ -14,9 +14,8 @@ import (
 	"nines/experiments/year"
 )
 
-// verdictSection returns the top of the report: the verdict, the key numbers, and one of the largest causes
-// for each priority.
-func (v yearView) verdictSection(ofCauses ...layout.Priority) layout.Section {
+// verdictSection returns the top of the report: the verdict, the key numbers and the largest causes.
+func (v yearView) verdictSection(ofCauses causePriorities) layout.Section {
 	terms := append(v.causes(ofCauses), layout.Term{Label: v.say("Why undecided"), Text: v.whyUndecided()})
 	return layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
 }
@@ -197,7 +196,7 @@ func (v yearView) numbers() []layout.Number {
 func (v yearView) numbersInWords() string {
 	share := v.withDetail(v.availability(v.year.Result))
 	down, _, _ := v.total()
-	if answer.IsFarBelowUpperBound(v.year.Result) && v.year.BadMinutes.Value > 0 {
+	if answer.IsFarBelowUpperBound(v.year.Result) {
 		return v.say("Availability is only known to be {1}. The failures simulated so far cause {2} minutes of downtime a year.", share, down)
 	}
 	if v.year.Goal == 0 {
@@ -206,16 +205,18 @@ func (v yearView) numbersInWords() string {
 	return v.say("Availability is {1}: {2} minutes of downtime a year, with an error budget of {3} minutes.", share, down, v.errorBudget())
 }
 
-// causes names the largest failure modes, one for each priority. It is empty if the simulations have shown too
-// little to tell.
-func (v yearView) causes(priorities []layout.Priority) (terms layout.Terms) {
-	r, label := v.year.Result, v.say("Largest causes")
+// causePriorities are those of the largest causes of downtime, in their order.
+type causePriorities [3]layout.Priority
+
+// causes names the largest failure modes. Each label is true by itself, because a terminal may show only the
+// first. The list is empty if the simulations have shown too little to tell.
+func (v yearView) causes(priorities causePriorities) (terms layout.Terms) {
+	r, labels := v.year.Result, []string{v.say("Largest cause"), v.say("Second largest"), v.say("Third largest")}
 	for i, m := range r.Modes[:min(len(priorities), len(r.Modes))] {
 		isLarge := i == 0 || m.BadMinutes.Value > minorShare*r.BadMinutes.Value
 		isMeasured := m.Tried && !hasOnlyBounds(r)
 		if isLarge && isMeasured {
-			terms = append(terms, layout.Term{Label: label, Text: v.causeSentence(m), Priority: priorities[i]})
-			label = ""
+			terms = append(terms, layout.Term{Label: labels[len(terms)], Text: v.causeSentence(m), Priority: priorities[i]})
 		}
 	}
 	return terms
@@ -223,35 +224,37 @@ func (v yearView) causes(priorities []layout.Priority) (terms layout.Terms) {
 
 // causeSentence states the downtime of a failure mode, and what one occurrence does.
 func (v yearView) causeSentence(m year.Mode) string {
-	text := v.say("{1}: {2}", v.event(m), v.minutesAYear(m.BadMinutes))
+	name := v.cause(m)
+	if event := v.event(m); event != "" {
+		name = v.say("{1} ({2})", name, event)
+	}
+	text := v.say("{1}: {2}", name, v.minutesAYear(m.BadMinutes))
 	if each := v.effect(m).Text; each != "" {
 		text = v.say("{1}; each time, {2}", text, each)
 	}
 	return v.capital(v.say("{1}.", text))
 }
 
-// event names a failure mode by what happens, such as outages of site "a", because the name of its fault
-// may say little. Anything but a plain crash, and any mode of a stored answer, falls back to cause.
+// event says what happens in a failure mode, such as an outage of site "a", because the name of its fault may
+// say little. It is empty for anything but a plain crash, and without the scenario, as on a terminal.
 func (v yearView) event(m year.Mode) string {
 	s := v.scenario
 	if s == nil {
-		return v.cause(m)
+		return ""
 	}
 	f := s.Fault(m.Cause.Fault)
 	isCrash := f != nil && f.Kind.Traits.IsPlainCrash() && !f.Periodic() && answer.IsOneFault(m)
 	if !isCrash {
-		return v.cause(m)
+		return ""
 	}
 	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each
 	switch {
 	case siteOf(m, s) != "":
-		return v.say("outages of site {1}", v.quote(siteOf(m, s)))
+		return v.say("an outage of site {1}", v.quote(siteOf(m, s)))
 	case hitsWholeSystem:
-		return v.say("outages of {1}", v.quote(m.System))
-	case m.System != "":
-		return v.say("crashes of {1}", v.target(m))
+		return v.say("an outage of {1}", v.quote(m.System))
 	}
-	return v.cause(m)
+	return v.say("a crash")
 }
 
 // siteOf returns the site or region that the fault of a failure mode hits as a whole, or "".
@@ -331,7 +334,7 @@ func (v yearView) goalOutcome(bad year.Estimate, met, missed bool) layout.Cell {
 	case v.year.Goal == 0:
 		return layout.Cell{}
 	case v.year.OnlyAllowanceExceeds(bad, met):
-		return layout.Cell{Text: v.say("met if no unobserved failure"), Tone: layout.Open}
+		return layout.Cell{Text: v.verdictWord(false, false), Detail: v.say("met if no unobserved failure"), Tone: layout.Open}
 	}
 	return v.outcome(met, missed)
 }

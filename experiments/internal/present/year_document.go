@@ -32,7 +32,7 @@ func (y yearsView) document() layout.Document {
 	d.Add(y.comparisonSection(views, layout.Essential))
 	for i, v := range views {
 		// The table of failure modes follows, so a terminal needs only the top cause in words.
-		verdict := v.verdictSection(layout.Essential, layout.Summary, layout.Summary)
+		verdict := v.verdictSection(causePriorities{layout.Essential, layout.Summary, layout.Summary})
 		modes := v.modesSection()
 		if len(views) == 1 {
 			modes.Add(y.shares(v.year)...)
@@ -60,9 +60,9 @@ func (y yearsView) comparisonSection(views []yearView, others layout.Priority) (
 		}
 		s.Add(layout.At(ofSentence, layout.Lead(y.variantVerdicts(y.All()))))
 		s.Add(layout.At(layout.Summary, layout.Paragraph(language.Join(y.say("This table compares the variants. The details of each follow."), assumed))))
-		s.Add(layout.At(ofTable, y.comparison(views)), layout.At(others, y.shares(y.All()...)...))
+		s.Add(layout.At(ofTable, y.comparison(views), layout.Note(y.boundsNote(views))), layout.At(others, y.shares(y.All()...)...))
 		s.Add(layout.At(others, notes(y.lossesOfVariants().In(y.Language))...))
-		s.Add(layout.At(layout.Summary).Or(layout.At(others, layout.List(ofOtherVariants(y.RankedCaveats, best.Variant).EachIn(y.Language)))))
+		s.Add(layout.At(layout.Summary).Or(layout.At(others, y.insteadOfOtherVariants(y.RankedCaveats, best.Variant)...)))
 	}
 	if y.src.File == nil {
 		return s
@@ -174,6 +174,22 @@ func (w wording) comparison(all []yearView) layout.Table {
 		t.Add(name, v.verdictCell(), layout.Cell{Text: share}, v.totalCell(most), loss)
 	}
 	return t
+}
+
+// boundsNote explains a row of the comparison whose availability and downtime would seem to disagree.
+func (w wording) boundsNote(all []yearView) string {
+	if !slices.ContainsFunc(all, func(v yearView) bool { return hasOnlyBounds(v.year.Result) }) {
+		return ""
+	}
+	return w.say("A range of availability allows for unobserved failures; the downtime does not.")
+}
+
+// insteadOfOtherVariants is for a terminal, which has the details of the leading variant only.
+func (w wording) insteadOfOtherVariants(all caveat.List, leading string) []layout.Block {
+	return []layout.Block{
+		layout.List(ofOtherVariants(all, leading).EachIn(w.Language)),
+		layout.Note(w.say("Choose another variant with --variant NAME.")),
+	}
 }
 
 // variantsOnScreen is how many rows the table of variants may have on a screen that is too small.

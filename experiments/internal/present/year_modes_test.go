@@ -65,7 +65,7 @@ func TestTheAnswerNamesTheCulprit(t *testing.T) {
 		m.System, m.Failing = "db", 1
 		test.change(&m)
 		y := undecidedYear(m)
-		saysInBoth(t, viewed(y, func(v yearView) string { return v.causes(causePriorities)[0].Text }), test.inDocument)
+		saysInBoth(t, viewed(y, func(v yearView) string { return v.causes(reviewedCauses)[0].Text }), test.inDocument)
 		demandInOrder(t, JUnit(&answer.AllYears{OneYear: y}).Expectations[0].Found, test.inJUnit)
 	}
 }
@@ -86,7 +86,7 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 		untriedMode("e", false, 300), untriedMode("a, two at once", true, 2), untriedMode("b, two at once", true, 3))
 	demandInOrder(t, visible([]byte(onScreen(&answer.AllYears{OneYear: y}))),
 		"a: db leader 2 200 (199 to 201)", "b 2 100 (99 to 101)", "c 2 10 (9.0 to 11)", "2 other modes 4 0 (0 to 2.0)",
-		"e 1 no trial (at most 300)", "2 fault combinations 2 no trial (at most 5.0)", "all faults 310")
+		"e 1 not simulated (at most 300)", "2 fault combinations 2 not simulated (at most 5.0)", "all faults 310")
 	f := Figure(&answer.AllYears{OneYear: y}).Figure.(plots.Budget)
 	if len(f.Parts) != 4 || len(f.PartBounds) != 2 || f.PartBounds[0].Name != "no trial: e" || f.PartBounds[1].Value.High != 5 {
 		t.Errorf("the figure has %+v and %+v", f.Parts, f.PartBounds)
@@ -125,4 +125,15 @@ func TestTheAnswerSaysWhatWasProvoked(t *testing.T) {
 	saysInBoth(t, viewed(r, yearView.stressTest), `A stress test in which nines pauses "db" and "web" caused no overload collapse in 1 failure mode. "Met" assumes`)
 	r.Modes[1].Stalled, r.Modes[1].Collapses = []string{"db"}, "db"
 	saysInBoth(t, viewed(r, yearView.stressTest), "an overload collapse in 1 of 2 failure modes")
+}
+
+// A range of availability includes the allowance for unobserved failures, and the downtime beside it does not.
+func TestARangeOfAvailabilityIsExplained(t *testing.T) {
+	all := []answer.OneYear{undecidedYear(triedMode("a", 0)), undecidedYear(triedMode("a", 0))}
+	for i, name := range []string{"first", "second"} {
+		all[i].Variant, all[i].Omitted.BadMinutes = name, year.Minutes
+	}
+	demandInOrder(t, visible([]byte(onScreen(&answer.AllYears{OneYear: all[0], Variants: all}))),
+		"undecided", "A range of availability allows for unobserved failures", "--variant NAME",
+		"Availability is only known to be 0% to 100%", "The range of availability includes it")
 }

@@ -78,7 +78,7 @@ func (w wording) shareNotes(all ...answer.OneYear) (texts []string) {
 	for _, y := range all {
 		for _, s := range y.Shares {
 			if s.LeftOut != "" {
-				texts = words.Once(texts, w.say("{1} is not estimated: {2}.", s.Measure, w.Text(s.LeftOut)))
+				texts = words.Once(texts, w.say("{1} is not estimated: {2}.", s.Measure, w.Part("left-out", s.LeftOut)))
 			} else if s.Unknown != "" {
 				texts = words.Once(texts, w.say("For {1}, rely only on the confidence interval. It allows for what was not simulated: {2}.", s.Measure, w.Part("unseen", s.Unknown)))
 			}

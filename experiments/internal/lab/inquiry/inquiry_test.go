@@ -214,7 +214,7 @@ func TestTheFirstEstimateHasTheOnlyMachine(t *testing.T) {
 		t.Fatalf("estimates on the way change the result, or: %v, %v", err, other)
 	}
 	rows := present.Document(&answer.AllYears{OneYear: heard[0]}, present.Source{}).Brief().Findings
-	isUntried := func(row layout.Finding) bool { return strings.Contains(fmt.Sprint(row.Says), "no trial") }
+	isUntried := func(row layout.Finding) bool { return strings.Contains(fmt.Sprint(row.Says), "not simulated") }
 	if rows[0].Key != "wear: db" || isUntried(rows[0]) || !isUntried(rows[1]) {
 		t.Errorf("the first estimate has %+v", rows)
 	}

@@ -81,8 +81,8 @@ func (b *Brief) take(block Block, l language.Language) (texts []string) {
 	case List:
 		return slices.Clone(block)
 	case Terms:
-		for _, part := range block.asBlocks(l) {
-			texts = append(texts, b.take(part, l)...)
+		for _, term := range block {
+			texts = append(texts, term.sentence(l))
 		}
 	case Card:
 		b.Cards = append(b.Cards, block.brief())

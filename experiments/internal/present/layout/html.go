@@ -105,8 +105,7 @@ func (v Verdict) html(w *writer) {
 func (all Terms) html(w *writer) {
 	w.add(`<dl class="terms">`)
 	for _, t := range all {
-		w.optional("<dt>%s</dt>", t.Label)
-		w.add("<dd>%s</dd>\n", t.Text)
+		w.add("<dt>%s</dt><dd>%s</dd>\n", t.Label, t.Text)
 	}
 	w.add("</dl>\n")
 }

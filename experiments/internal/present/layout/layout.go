@@ -111,7 +111,7 @@ type List []string
 // Terms is a definition list.
 type Terms []Term
 
-// Term is an entry of Terms. It is omitted if Text is empty. Without a Label, it continues the one before.
+// Term is an entry of Terms. It is omitted if Text is empty.
 type Term struct {
 	Label, Text string
 	Priority    Priority

@@ -85,15 +85,8 @@ func (all Terms) markdown(w *writer) {
 	if len(all) > 0 {
 		w.add("\n")
 	}
-	for i, t := range all {
-		switch isContinued := i+1 < len(all) && all[i+1].Label == ""; {
-		case t.Label == "":
-			w.add("  - %s\n", t.Text)
-		case isContinued:
-			w.add("- **%s**\n  - %s\n", t.Label, t.Text)
-		default:
-			w.add("- **%s**: %s\n", t.Label, t.Text)
-		}
+	for _, t := range all {
+		w.add("- **%s**: %s\n", t.Label, t.Text)
 	}
 }
 

@@ -58,7 +58,9 @@ func (t *terminal) blocks(blocks ...Block) {
 				t.item("- ", text)
 			}
 		case Terms:
-			t.blocks(b.asBlocks(t.language)...)
+			for _, term := range b {
+				t.item("", term.sentence(t.language))
+			}
 		case Card:
 			t.item(strconv.Itoa(b.Number)+". ", b.paragraph(t.language))
 		case Folded:
@@ -93,21 +95,8 @@ func (t *terminal) item(marker, text string) {
 	}
 }
 
-// asBlocks returns a paragraph for each term. One that has continuations becomes a list below its label.
-func (all Terms) asBlocks(l language.Language) (blocks []Block) {
-	for i := 0; i < len(all); i++ {
-		label, texts := all[i].Label, List{all[i].Text}
-		for ; i+1 < len(all) && all[i+1].Label == ""; i++ {
-			texts = append(texts, all[i+1].Text)
-		}
-		if len(texts) == 1 {
-			blocks = append(blocks, Paragraph(l.Format("{1}: {2}", label, texts[0])))
-		} else {
-			blocks = append(blocks, Paragraph(l.Format("{1}: {2}", label, "")), texts)
-		}
-	}
-	return blocks
-}
+// sentence returns the text of a term after its label.
+func (t Term) sentence(l language.Language) string { return l.Format("{1}: {2}", t.Label, t.Text) }
 
 // paragraph returns the title of a card and the texts of its terms, without their labels.
 func (c Card) paragraph(l language.Language) string {
