@@ -92,9 +92,19 @@ func (d *designer) checkCommand(sort, file string) {
 	if sort == "review" { // its screen has only the largest of the year's failure modes
 		args[0] = "year"
 	}
-	command := exec.Command(program(d), append(args, "-q", "-o", filepath.Join(d.TempDir(), "out"))...)
+	folder := filepath.Join(d.TempDir(), "out")
+	command := exec.Command(program(d), append(args, "-q", "-o", folder)...)
 	command.Dir = filepath.Dir(file)
 	out, _ := command.Output() // a finding is an exit code
+	if sort == "review" {      // the impact of each failure mode is only in the report
+		report, err := os.ReadFile(filepath.Join(folder, "report.html"))
+		if err != nil {
+			d.Fatal(err)
+		}
+		for _, impact := range regexp.MustCompile(`"Impact each time"><div>([^<]*)`).FindAllSubmatch(report, -1) {
+			out = append(append(out, '\n'), impact[1]...)
+		}
+	}
 	numbers := regexp.MustCompile(`\d+(\.\d+)?`)
 	if onPage := numbers.FindAllString(shown[1], -1); len(onPage) < 2 || slices.ContainsFunc(onPage, func(n string) bool { return !slices.Contains(numbers.FindAllString(string(out), -1), n) }) {
 		d.Errorf("the page says %q, and %s prints\n%s", shown[1], shown[0], out)

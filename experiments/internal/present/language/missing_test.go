@@ -193,7 +193,7 @@ var (
 	readable = regexp.MustCompile(`>([^<]+)|(?:aria-label|data-is)="([^"]*)"`)
 	// The lessons quote commands, two titles and English terms. Messages have fields, and faults, settings
 	// and measures are written as in a scenario.
-	quoted = regexp.MustCompile(`nines [ -~]+|“(?:The|Erasure Coding) [ -~]+”|（[a-z ]+）|\([^()]*\)：|\{.*?\}|[\w.-]+=|\w\([a-z][^()]*`)
+	quoted = regexp.MustCompile(`nines [ -~]+|“(?:The|Erasure Coding) [ -~]+”|（[a-z ]+）|\([^()]*\)：|\{.*?\}|[\w.-]+=|load\.[\w.]+|\w\((?:[a-z]|LOAD)[^()]*`)
 	// Names stand alone, or before a number. Two words in a row are English, as are a word after a number
 	// and those that are no names.
 	english = regexp.MustCompile(`\b[A-Za-z]+,? [a-z]{2,}\b|\d [a-z]{4,}|(?:^|[^\w-])(?:the|at|of|is|in|to|by|ok|load|failed|refused|unknown|slowest|typical|low|high)(?:$|[^\w-])`)
