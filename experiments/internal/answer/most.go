@@ -107,7 +107,8 @@ func limitOf(l *find.Limit, label MeasureLabel) Limit {
 	}
 	for _, p := range l.Probes {
 		one := &Probe{*candidateOf(p.Candidate, l.Goals), p.Value, p.Busy, stats.Number(p.Yield), p.Overloaded, p.BacklogIn(), p.Runs, stats.Number(p.Length.Seconds())}
-		if out.Candidates = append(out.Candidates, one); p == l.Next {
+		out.Candidates = append(out.Candidates, one)
+		if p == l.Next {
 			out.Next = one
 		} else if p == l.Best {
 			out.Best, out.Most = one, &one.At

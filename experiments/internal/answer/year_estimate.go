@@ -57,10 +57,12 @@ func Expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped 
 	}
 	fulfilled := goalsOn("fulfilled", true)
 	goals := append(fulfilled, goalsOn("yield", false)...)
-	if o.Rules = contract.LossRules(s); len(goals) == 0 {
+	o.Rules = contract.LossRules(s)
+	if len(goals) == 0 {
 		return o, judge.Skipped(s, o.Rules...)
 	}
-	if o.Goal, o.Loads, o.Of = goals[0].Value, goals[0].Expression.Args.Loads(), year.Yield; len(fulfilled) > 0 {
+	o.Goal, o.Loads, o.Of = goals[0].Value, goals[0].Expression.Args.Loads(), year.Yield
+	if len(fulfilled) > 0 {
 		o.Of = year.Fulfilled
 	}
 	isUncounted := func(load string) bool {

@@ -123,7 +123,8 @@ func (v curve) sentences(unit string) (first, others string) {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {
-		if condition, uncertainty = threshold(v.axis, v.Crossings[0]); isLoose(v.Crossings[0]) {
+		condition, uncertainty = threshold(v.axis, v.Crossings[0])
+		if isLoose(v.Crossings[0]) {
 			verb = "may reach"
 		}
 	} else if v.some(isWide) {

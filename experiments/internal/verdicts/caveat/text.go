@@ -84,7 +84,8 @@ func (c Caveat) wording() wording {
 	e := c.Code.entry()
 	text := c.inEnglish(e.text)
 	if e.warning != "" {
-		if text = "Warning: " + c.inEnglish(e.warning); !strings.HasSuffix(text, "?") && !strings.HasSuffix(text, ".") {
+		text = "Warning: " + c.inEnglish(e.warning)
+		if !strings.HasSuffix(text, "?") && !strings.HasSuffix(text, ".") {
 			text += "."
 		}
 	}
