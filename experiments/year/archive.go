@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 )
 
@@ -131,7 +132,7 @@ func (s *Study) takeArchived() {
 			for _, stress := range s.trials.stresses[r.Samples[i].Replication] {
 				same := func(t trial.Trial) bool { return t.Replication == r.Samples[i].Replication && *t.Stress == stress }
 				if !slices.ContainsFunc(r.Stresses, same) {
-					take(plan.Step{Action: plan.Stress, Row: r, Model: i, Stress: stress, Effort: trial.Effort{Load: trial.Thin}})
+					take(plan.Step{Action: plan.Stress, Row: r, Model: i, Stress: stress, Effort: steady.Effort{Load: steady.Thin}})
 				}
 			}
 		}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/sim"
 	"nines/sim/dist"
@@ -40,7 +42,7 @@ func Budget(work int64) time.Duration {
 
 // toDecide returns about how much work in all would decide a goal that is undecided, and what
 // keeps it open. The work is 0 if no budget helps.
-func (s *Study) toDecide(e *estimate.Estimate, allowed, confidence float64) (work int64, why trial.Cause) {
+func (s *Study) toDecide(e *estimate.Estimate, allowed, confidence float64) (work int64, why ledger.Cause) {
 	const (
 		margin     = 1.5
 		factorMax  = 1e6
@@ -66,7 +68,7 @@ func (s *Study) toDecide(e *estimate.Estimate, allowed, confidence float64) (wor
 }
 
 // isBeyondAnyBudget tells whether a doubt needs a far longer wait than any trial may have.
-func isBeyondAnyBudget(d trial.Doubt) bool { return d.Wants/2 > trial.WaitMax }
+func isBeyondAnyBudget(d ledger.Doubt) bool { return d.Wants/2 > steady.WaitMax }
 
 // Advice says what would decide a goal, from the WorkToDecide of a result and what is unknown.
 // It recognizes only the wording of this version. [Result.ScaleWorkToDecide] needs no text.
@@ -74,7 +76,7 @@ func Advice(work int64, why string) string {
 	if why == "" {
 		return advice(work, nil)
 	}
-	return advice(work, trial.CauseOf(why))
+	return advice(work, ledger.CauseOf(why))
 }
 
 // ScaleWorkToDecide makes the WorkToDecide and the Advice of a study's result those of a budget that
@@ -88,11 +90,11 @@ func (r *Result) ScaleWorkToDecide(times float64) {
 	}
 }
 
-func advice(work int64, why trial.Cause) string {
+func advice(work int64, why ledger.Cause) string {
 	const longest = 24 * 3600 * WorkPerSecond
 	switch {
-	case trial.Remedy(why) != "":
-		return trial.Remedy(why)
+	case ledger.Remedy(why) != "":
+		return ledger.Remedy(why)
 	case why == nil && work > longest:
 		return "The estimate is too close to the goal for any --budget to decide it."
 	case work == 0 || work > longest:
@@ -103,5 +105,5 @@ func advice(work int64, why trial.Cause) string {
 
 // Hopeless tells whether the goal is undecided because of something that no budget can simulate.
 func (r *Result) Hopeless() bool {
-	return r.Advice != "" && (r.WorkToDecide == 0 || r.unknown == trial.WhyDeclined)
+	return r.Advice != "" && (r.WorkToDecide == 0 || r.unknown == ledger.WhyDeclined)
 }

@@ -7,8 +7,10 @@ import (
 	"sync/atomic"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/platform/parallel"
 	"nines/sim"
@@ -91,7 +93,7 @@ func (s *Study) run(j *job) (trial.Trial, error) {
 	case err != nil:
 		err = fmt.Errorf("a trial of %q, %w", j.Row, err)
 	case t.Collapsed > 0 && j.Row.Remote():
-		t.Yield.Add(trial.Doubt{More: modes.Year, Why: trial.WhyRemoteCollapse, Wants: trial.Never})
+		t.Doubt(ledger.Doubt{More: modes.Year, Why: ledger.WhyRemoteCollapse, Wants: ledger.Never})
 	case t.Collapsed > 0:
 		err = public(s.stage.NeverHeals(j.Row.String(), &t))
 	}
@@ -104,12 +106,12 @@ func (s *Study) together(jobs []job) int64 {
 	for i := range jobs {
 		largest = max(largest, jobs[i].Spec.Patience)
 	}
-	return min(int64(s.Workers), max(2, trial.WaitMax/max(1, largest)))
+	return min(int64(s.Workers), max(2, steady.WaitMax/max(1, largest)))
 }
 
 // keep adds the trial of a job to its row.
 func (s *Study) keep(j *job) {
-	if j.Step.Keep(s.stage.WithPileUps(j.Trial)); j.Action == plan.Sample && s.trials.shared {
+	if j.Step.Keep(s.stage.WithHazards(j.Trial)); j.Action == plan.Sample && s.trials.shared {
 		s.taken[j.law()]++
 	}
 	if !j.archived || j.lengthened {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
@@ -156,12 +157,12 @@ func collapses(all []Mode) (caveats caveat.List) {
 
 // largestDoubt looks above the estimate, or below it. If the advice is the remedy for some time that
 // was not simulated, the doubt is about such time too, because more trials would not remove it.
-func largestDoubt(byMode [][]*estimate.Line, advised trial.Cause, upwards bool, confidence float64) *Doubt {
+func largestDoubt(byMode [][]*estimate.Line, advised ledger.Cause, upwards bool, confidence float64) *Doubt {
 	var all []Doubt
 	for i, lines := range byMode {
 		d := sum(lines)
 		below, above := d.Margins(confidence)
-		what := cmp.Or[trial.Cause](d.Unknown.Why, trial.WhyUntried).String()
+		what := cmp.Or[ledger.Cause](d.Unknown.Why, ledger.WhyUntried).String()
 		if upwards {
 			all = append(all, Doubt{i, FewTrials, "", above}, Doubt{i, NotTried, "", d.Untried}, Doubt{i, NotSimulated, what, d.Unknown.More},
 				Doubt{i, NotProvoked, "", d.Unprovoked}, Doubt{i, NeverSeen, "", d.Omitted() - d.Unprovoked})
@@ -174,7 +175,7 @@ func largestDoubt(byMode [][]*estimate.Line, advised trial.Cause, upwards bool, 
 		all = append(all, Doubt{i, FewTrials, "", min(below, most)}, Doubt{i, NotTried, "", min(d.Guessed, most)},
 			Doubt{i, NotSimulated, what, min(d.Unknown.Less, most)})
 	}
-	if trial.Remedy(advised) != "" {
+	if ledger.Remedy(advised) != "" {
 		all = slices.DeleteFunc(all, func(d Doubt) bool { return d.Kind != NotSimulated })
 	}
 	largest := slices.MaxFunc(all, func(a, b Doubt) int { return cmp.Compare(a.Minutes, b.Minutes) })

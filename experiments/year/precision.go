@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/plan"
-	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 )
@@ -29,21 +29,21 @@ func (s *Study) imprecision() *Imprecision {
 		return nil
 	}
 	if doubt, stays := staysWide(e); stays {
-		why := cmp.Or[trial.Cause](doubt.Why, trial.WhyTooLong)
+		why := cmp.Or[ledger.Cause](doubt.Why, ledger.WhyTooLong)
 		return &Imprecision{Unknown: why.String(), Remedy: advice(0, why)}
 	}
 	needs := dist.Saturate(min(max(factorMin, margin*excess), factorMax) * float64(s.Options.Work))
 	switch half, why := (i.High-i.Low)/2, e.Unknown.Why; {
 	case e.Unknown.More+e.Unknown.Less > half && why != nil:
-		return &Imprecision{Unknown: why.String(), Needs: needs, Remedy: trial.Remedy(why)}
+		return &Imprecision{Unknown: why.String(), Needs: needs, Remedy: ledger.Remedy(why)}
 	case e.Untried > half:
-		return &Imprecision{Unknown: trial.WhyUntried.String(), Needs: needs}
+		return &Imprecision{Unknown: ledger.WhyUntried.String(), Needs: needs}
 	}
 	return &Imprecision{Needs: needs}
 }
 
 // staysWide returns the time that no budget can simulate, and whether that alone spans more than half a nine.
-func staysWide(e *estimate.Estimate) (doubt trial.Doubt, stays bool) {
+func staysWide(e *estimate.Estimate) (doubt ledger.Doubt, stays bool) {
 	for _, l := range e.Lines {
 		if isBeyondAnyBudget(l.Unknown) {
 			doubt.Add(l.Unknown)

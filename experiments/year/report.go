@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/grouping"
 	"nines/experiments/internal/verdicts/caveat"
@@ -61,9 +61,9 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 	r.Omitted.BadMinutes = stats.Round(min(e.Omitted(), Minutes-bad.High))
 	r.Unknown.BadMinutes = stats.Round(min(e.Unknown.More+e.Untried, Minutes-bad.Value))
 	if unknown := e.Unknown.More + e.Unknown.Less; unknown > max(matters*bad.Value, matters*r.Budget, minutesMin) {
-		r.unknown = cmp.Or[trial.Cause](e.Unknown.Why, trial.WhyUntried)
+		r.unknown = cmp.Or[ledger.Cause](e.Unknown.Why, ledger.WhyUntried)
 	} else if e.Untried > max(bad.Value, r.Budget/2, minutesMin) {
-		r.unknown = trial.WhyUntried
+		r.unknown = ledger.WhyUntried
 	}
 	if r.unknown != nil {
 		r.Unknown.What = r.unknown.String()

@@ -1,7 +1,7 @@
 package year
 
 import (
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -64,7 +64,7 @@ type Result struct {
 	WorkToDecide int64   `json:"workToDecide,omitempty"`   // a rough guess; 0 if the goal is decided, or no budget helps
 	Advice       string  `json:"advice,omitempty"`         // what would decide the goal
 
-	unknown trial.Cause // that Unknown.What puts in words; nil in a result that was read from JSON
+	unknown ledger.Cause // that Unknown.What puts in words; nil in a result that was read from JSON
 }
 
 // Judged returns the result whose numbers decide the goal: r itself, or its Fulfilled.

@@ -8,8 +8,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/plan"
-	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim"
 )
@@ -122,8 +122,8 @@ func (s *Study) widestShare(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 	var all []*estimate.Estimate
 	for i := range s.Rules {
 		if e := s.share(i); e != nil {
-			if e.Unknown.Wants >= trial.Never { // no work takes that away
-				e.Unknown = trial.Doubt{}
+			if e.Unknown.Wants >= ledger.Never { // no work takes that away
+				e.Unknown = ledger.Doubt{}
 			}
 			all = append(all, e)
 		}
@@ -165,6 +165,6 @@ func (p Point) fill(share *Share, rule int) {
 	case unknown > e.Untried && e.Unknown.Why != nil:
 		share.Unknown = e.Unknown.Why.String()
 	default:
-		share.Unknown = trial.WhyUntried.String()
+		share.Unknown = ledger.WhyUntried.String()
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/plan"
 	"nines/experiments/internal/failure/trial"
@@ -174,9 +175,9 @@ func (s *Study) Conclude(interim func()) (err error) {
 // attainable is focus without the verdict and the doubt that no budget can settle.
 func (s *Study) attainable(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 	e, goal := s.focus(goal)
-	var hopeless, rest trial.Doubt
+	var hopeless, rest ledger.Doubt
 	for _, l := range e.Lines {
-		if l.Unknown.Wants >= trial.Never {
+		if l.Unknown.Wants >= ledger.Never {
 			hopeless.Add(l.Unknown)
 		} else {
 			rest.Add(l.Unknown)

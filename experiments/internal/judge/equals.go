@@ -34,3 +34,9 @@ func Equals(w *experiments.World, system string, machines []*nodes.Node) (groups
 	}
 	return groups
 }
+
+// SystemOf returns the name of the system that a process belongs to, also if it is a balancer.
+func SystemOf(n *nodes.Node) string {
+	name, _, _ := strings.Cut(n.Name(), ".")
+	return name
+}

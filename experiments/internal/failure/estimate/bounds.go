@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 )
 
@@ -175,7 +176,7 @@ func (l *Line) looksNeeded() int {
 	needed := 1
 	for i := range l.points {
 		switch p := &l.points[i]; {
-		case p.Ripens, p.Horizon > 0 && !p.Settled, p.Lasting != 0 && (p.share() < whole || !p.Linear), p.Lasting == 0 && p.Utilisation > trial.NearCapacity:
+		case p.Ripens, p.Horizon > 0 && !p.Settled, p.Lasting != 0 && (p.share() < whole || !p.Linear), p.Lasting == 0 && p.Utilisation > steady.NearCapacity:
 			return Enough
 		case p.Lasting != 0:
 			needed = confirmed

@@ -3,7 +3,7 @@ package estimate
 import (
 	"math"
 
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/stats"
 
 	"gonum.org/v1/gonum/stat/distuv"
@@ -29,9 +29,9 @@ type Downtime struct {
 	Unsampled float64
 
 	// The following are worst cases, and simply add up.
-	Untried float64     // targets, and lengths of faults, that no trial has had
-	Guessed float64     // by how much less these may cost than the estimate has for them
-	Unknown trial.Doubt // time in trials that was not simulated
+	Untried float64      // targets, and lengths of faults, that no trial has had
+	Guessed float64      // by how much less these may cost than the estimate has for them
+	Unknown ledger.Doubt // time in trials that was not simulated
 
 	// These two are not part of the interval, but "met" must survive them.
 	Unprovoked float64 // the time in states that may collapse, as far as is known

@@ -5,8 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/stats"
 )
 
@@ -25,13 +26,13 @@ type Line struct {
 	Share float64 // of the requests that failed in the sampled steady states; see also ErrorRate
 
 	// What further work could take away, in minutes a year.
-	Needed      int           // samples, with which the bounds for few of them go
-	Lacking     []float64     // Untried, by group
-	Doubts      []trial.Doubt // Unknown, by sample
-	Unchecked   float64       // of Above: by stresses
-	Unwitnessed float64       // of Unknown: by more requests during a catching up
-	Unlisted    float64       // of Untried: by drawing more incidents
-	Undrawn     float64       // the standard error that a longer calendar lowers
+	Needed      int            // samples, with which the bounds for few of them go
+	Lacking     []float64      // Untried, by group
+	Doubts      []ledger.Doubt // Unknown, by sample
+	Unchecked   float64        // of Above: by stresses
+	Unwitnessed float64        // of Unknown: by more requests during a catching up
+	Unlisted    float64        // of Untried: by drawing more incidents
+	Undrawn     float64        // the standard error that a longer calendar lowers
 
 	points []point
 	fit    fit
@@ -168,15 +169,15 @@ func (l *Line) addUnknown() {
 			backlog.Unfilled = max(0, backlog.Unfilled-p.longer)
 		}
 		_, most, unsampled := known.harm(backlog)
-		p.Add(trial.Doubt{More: max(0, most-guess), Less: guess, Why: trial.WhyBacklog})
+		p.Add(ledger.Doubt{More: max(0, most-guess), Less: guess, Why: ledger.WhyBacklog})
 		l.Unwitnessed += l.minutes(float64(p.weight * unsampled))
 		if hidden := p.Thinned; s.Load < load {
-			if load >= trial.Throughout && p.Steady > 0 {
+			if load >= steady.Throughout && p.Steady > 0 {
 				hidden += float64((p.Steady + lacking) * (1 - max(0, p.share())))
 			}
-			d := trial.Doubt{More: min(hidden, l.Often.Exposure+max(0, p.longer)), Why: provocation.Why()}
-			if load == trial.Always {
-				d.Less, d.Why = max(0, p.Lasting), trial.WhyErratic
+			d := ledger.Doubt{More: min(hidden, l.Often.Exposure+max(0, p.longer)), Why: provocation.Why()}
+			if load == steady.Always {
+				d.Less, d.Why = max(0, p.Lasting), ledger.WhyErratic
 			}
 			p.Add(d)
 		}
@@ -244,7 +245,7 @@ func (l *Line) isOutage() bool {
 func Difference(a, b *Estimate, confidence float64) Interval {
 	d := b.Plus(Downtime{
 		Minutes: -a.Minutes, Variance: a.Variance, third: -a.third, vague: a.vague, Above: a.Below, Below: Hypot(a.Above, a.Unsampled),
-		Untried: a.Guessed, Guessed: a.Untried, Unknown: trial.Doubt{More: a.Unknown.Less, Less: a.Unknown.More},
+		Untried: a.Guessed, Guessed: a.Untried, Unknown: ledger.Doubt{More: a.Unknown.Less, Less: a.Unknown.More},
 	})
 	unpaired := d.Variance
 	for _, x := range a.Lines {

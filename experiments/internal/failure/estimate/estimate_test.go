@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes/modestest"
 	"nines/experiments/internal/failure/trial"
 )
@@ -23,7 +24,7 @@ func add(t *Table, group int, failover, share float64) {
 	const length, transient = 1000, 100
 	s := Sample{Group: group}
 	s.Draft = t.Rows[1].Take()
-	s.Length, s.Yield = length, trial.Harm{Seconds: failover + share*length, Lasting: share * (length - transient)}
+	s.Length, s.Yield = length, ledger.Harm{Seconds: failover + share*length, Lasting: share * (length - transient)}
 	s.Course = trial.Course{Transient: transient, Steady: length - transient, Weight: 1, Sampled: 1e9, Settled: true, Linear: true}
 	t.Rows[1].Samples = append(t.Rows[1].Samples, s)
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/trial"
 )
 
@@ -23,7 +24,7 @@ func TestBreakEvenOfCommonCausesAllowsForUnsimulatedTime(t *testing.T) {
 			var s Sample
 			s.Draft = row.Take()
 			s.Course = trial.Course{Steady: s.Length, Weight: 1, Sampled: 1e9, Settled: true, Linear: true}
-			s.Yield = trial.Harm{Seconds: s.Length, Lasting: s.Length}
+			s.Yield = ledger.Harm{Seconds: s.Length, Lasting: s.Length}
 			row.Samples = append(row.Samples, s)
 		}
 	}

@@ -1,7 +1,7 @@
 package estimate
 
 import (
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/stats"
 )
 
@@ -16,7 +16,7 @@ func Losses(lines []*Line, confidence float64) Interval {
 		for i := range l.Samples {
 			if s := &l.Samples[i]; s.Lost > 0 {
 				lossy, each = lossy+1, max(each, s.Lost)
-			} else if s.MayLose || s.Load == trial.Thin {
+			} else if s.MayLose || s.Load == steady.Thin {
 				unknown++
 			}
 		}

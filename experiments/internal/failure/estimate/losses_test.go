@@ -5,7 +5,7 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/modes/modestest"
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/steady"
 )
 
 // Every incident may lose data in a failure mode that no trial has judged, and so in all such modes at once.
@@ -13,8 +13,8 @@ func TestLossesThatNoTrialJudgedAddUp(t *testing.T) {
 	const failureModes, perYear = 9, 2
 	mode := modestest.Crashes(1)[1]
 	var probed, unclear Sample
-	probed.Load = trial.Thin
-	unclear.Load, unclear.MayLose = trial.Always, true
+	probed.Load = steady.Thin
+	unclear.Load, unclear.MayLose = steady.Always, true
 	for name, samples := range map[string][]Sample{"no trial": nil, "only probes": {probed}, "unclear trials": {unclear, unclear}} {
 		var lines []*Line
 		for range failureModes {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/vocabulary/fates"
@@ -15,7 +16,7 @@ type Measure func(*trial.Trial) Reading
 
 // Reading is the harm of a trial to one share.
 type Reading struct {
-	trial.Harm
+	ledger.Harm
 	trial.Course
 	CatchUp bool // the harm includes a guess for the backlog of skipped time
 	Ripens  bool // work has piled up that a longer fault may let come to harm
@@ -52,8 +53,9 @@ func (t *Table) Fulfilled() Measure {
 	covered, _ := t.Stocks()
 	return func(one *trial.Trial) Reading {
 		r := Yield(one).withWork(one)
-		if r.Include(one.Undone.Harm, 1); behind > modes.Year/2 {
-			r.Add(trial.Doubt{More: one.Undone.Piled, Why: trial.WhyNeverDrained, Wants: trial.Never})
+		r.Harm = r.Plus(one.Undone.Harm)
+		if behind > modes.Year/2 {
+			r.Add(ledger.Doubt{More: one.Undone.Piled, Why: ledger.WhyNeverDrained, Wants: ledger.Never})
 		}
 		r.Harm = r.Times(1 / judged)
 		r.Add(stockDoubt(r.Harm, covered, one.Incidents == nil))
@@ -79,7 +81,8 @@ func (t *Table) Pooled(i int, x experiments.Expression) Measure {
 		}
 		r.Doubt = one.Yield.Doubt
 		r.Less = min(r.Less, max(0, seen.Seconds/rate))
-		if r.Include(seen.Times(1/rate), 1); calm {
+		r.Harm = r.Plus(seen.Times(1 / rate))
+		if calm {
 			if !pool.Timed { // microseconds or parts of an answer are no trials of their own
 				r.Sampled = min(r.Sampled, seen.Cases)
 			}
@@ -89,7 +92,7 @@ func (t *Table) Pooled(i int, x experiments.Expression) Measure {
 			r.Add(stockDoubt(r.Harm, covered, calm))
 		} else if ofSystem && calm && covered < 1 {
 			// A no is an answer to a load, but it may count against a system's share, as of completed orders.
-			r.Add(trial.Doubt{More: float64(modes.Year * (1 - covered)), Why: trial.WhySoldOut, Wants: trial.Never})
+			r.Add(ledger.Doubt{More: float64(modes.Year * (1 - covered)), Why: ledger.WhySoldOut, Wants: ledger.Never})
 		}
 		return r
 	}

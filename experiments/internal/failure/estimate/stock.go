@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
@@ -64,12 +65,12 @@ func covered(a trial.StockUse) float64 {
 
 // stockDoubt is that of a harm if a stock covers only a share of the demand. Requests that would be
 // declined can still fail, and then count among the fewer that are judged.
-func stockDoubt(h trial.Harm, covered float64, calm bool) trial.Doubt {
+func stockDoubt(h ledger.Harm, covered float64, calm bool) ledger.Doubt {
 	switch {
 	case covered >= fates.TestedMin && covered < 1:
-		return trial.Doubt{More: float64(max(0, h.Seconds+h.More) * (1/covered - 1)), Why: trial.WhySoldOut, Wants: trial.Never}
+		return ledger.Doubt{More: float64(max(0, h.Seconds+h.More) * (1/covered - 1)), Why: ledger.WhySoldOut, Wants: ledger.Never}
 	case covered < fates.TestedMin && calm:
-		return trial.Doubt{More: modes.Year, Why: trial.WhySoldOut, Wants: trial.Never}
+		return ledger.Doubt{More: modes.Year, Why: ledger.WhySoldOut, Wants: ledger.Never}
 	}
-	return trial.Doubt{}
+	return ledger.Doubt{}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -114,16 +115,16 @@ func (r *Row) Provocation() (worst trial.Provocation, count int) {
 }
 
 // LeastLoad returns the one that a sample needs to show all that a collapse or an Erratic state can cost.
-func (r *Row) LeastLoad() trial.Load {
+func (r *Row) LeastLoad() steady.Load {
 	switch p, count := r.Provocation(); {
 	case r.Erratic && !r.Calm():
-		return trial.Always
+		return steady.Always
 	case count == 0 || p.Outcome == trial.Recovers || r.Calm():
-		return trial.Thin
+		return steady.Thin
 	case p.Outcome == trial.CollapsesWhileShort:
-		return trial.Transients
+		return steady.Transients
 	}
-	return trial.Throughout
+	return steady.Throughout
 }
 
 // Unchecked returns the placements of the leaders that no stress has had yet. Under a daily load

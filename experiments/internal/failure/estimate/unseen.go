@@ -5,7 +5,9 @@ import (
 	"math"
 	"time"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -51,7 +53,7 @@ func (t *Table) boundCalm(l *Line) {
 	// Samples begin healthy, and are far shorter than the outages of an erratic state.
 	const often = 0.1 // of the samples; in fewer, near misses are too rare to come in a row
 	if l.Mean(func(s *Sample) float64 { return oneIf(s.Erratic) }) > often {
-		l.Unknown.Add(trial.Doubt{More: Minutes, Why: trial.WhyErratic, Wants: trial.Never})
+		l.Unknown.Add(ledger.Doubt{More: Minutes, Why: ledger.WhyErratic, Wants: ledger.Never})
 	}
 	l.Unseen = max(Minutes*UnseenIn(sampled), t.unvisited())
 	l.unseenMax, l.Lacking = l.Unseen, []float64{0}
@@ -100,7 +102,7 @@ func (t *Table) boundCollapses(l *Line) {
 	case l.Calm() && count == 0:
 		l.Unprovoked = Minutes
 	case l.Calm() && (own.Outcome == trial.Tips || own.Outcome == trial.Unprovoked):
-		l.Unknown.Add(trial.Doubt{More: Minutes, Why: own.Why(), Wants: cmp.Or(l.Stresses[0].Yield.Wants, trial.Never)})
+		l.Unknown.Add(ledger.Doubt{More: Minutes, Why: own.Why(), Wants: cmp.Or(l.Stresses[0].Provocation.Wants, l.Stresses[0].Yield.Wants, ledger.Never)})
 	case l.Calm():
 	case n == 0:
 		l.Unprovoked = rescue
@@ -109,7 +111,7 @@ func (t *Table) boundCollapses(l *Line) {
 		if outage := l.Class != nil && l.Share >= whole; outage && count == 0 { // there is nothing to provoke
 			doubted, own.Outcome = 0, trial.Recovers
 		}
-		if l.LeastLoad() == trial.Thin {
+		if l.LeastLoad() == steady.Thin {
 			unwatched := min(l.lasting()+l.mean(func(p *point) float64 { return p.Thinned }), l.Often.Exposure)
 			l.Unprovoked = float64(doubted * l.minutes(max(0, unwatched-math.Abs(l.fit.mean))))
 		}

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes/modestest"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 
 	"pgregory.net/rapid"
@@ -69,7 +71,7 @@ func TestAStateThatCanCollapseGetsTheRealLoadThroughout(t *testing.T) {
 		}
 		return one
 	})
-	if steps == nil || table.Rows[1].Any(func(s *estimate.Sample) bool { return s.Load != trial.Throughout }) {
+	if steps == nil || table.Rows[1].Any(func(s *estimate.Sample) bool { return s.Load != steady.Throughout }) {
 		t.Errorf("after %d steps, the samples are %+v", len(steps), table.Rows[1].Samples)
 	}
 }
@@ -80,7 +82,7 @@ func TestFurtherSamplesGetThePatienceThatOneHasNeeded(t *testing.T) {
 	follow(table, func(spec trial.Spec) trial.Trial {
 		one := harmless(spec)
 		if spec.Incidents != nil && spec.Patience < needed {
-			one.Yield.Doubt = trial.Doubt{More: spec.Length, Wants: needed}
+			one.Yield.Doubt = ledger.Doubt{More: spec.Length, Wants: needed}
 		}
 		return one
 	})

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
-	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim/dist"
 )
 
@@ -14,7 +15,7 @@ import (
 const deepening = 4
 
 // deeper returns the effort with which a sample would see more, if the budget has one.
-func (p *Planner) deeper(l *estimate.Line, i int) (_ trial.Effort, ok bool) {
+func (p *Planner) deeper(l *estimate.Line, i int) (_ steady.Effort, ok bool) {
 	s := &l.Samples[i]
 	e, wants := s.Effort, l.Doubts[i].Wants
 	switch {
@@ -25,17 +26,17 @@ func (p *Planner) deeper(l *estimate.Line, i int) (_ trial.Effort, ok bool) {
 		e = p.against(l, e, last.To-s.Incidents[0].From)
 		e.Patience = min(e.Patience, p.Costs.Patience) // even a part of the fault may show the collapse
 		return e, true
-	case s.Load == trial.Thin:
-		e.Load = trial.Windows
+	case s.Load == steady.Thin:
+		e.Load = steady.Windows
 		return e, true
-	case l.Doubts[i].Why == trial.WhyErratic && s.Load < trial.Always:
-		e.Load, e.Patience = trial.Always, max(s.Patience, min(2*wants+s.Events, p.Costs.Patience))
+	case l.Doubts[i].Why == ledger.WhyErratic && s.Load < steady.Always:
+		e.Load, e.Patience = steady.Always, max(s.Patience, min(2*wants+s.Events, p.Costs.Patience))
 		return e, wants < p.Costs.Patience
-	case l.Doubts[i].Why == trial.WhyThin && s.Load < trial.Transients:
-		e.Load = trial.Transients
-	case l.Doubts[i].Why == trial.WhyBacklog && s.Backlog.Share > 0: // it must grow in full, and be worked off
+	case l.Doubts[i].Why == ledger.WhyThin && s.Load < steady.Transients:
+		e.Load = steady.Transients
+	case l.Doubts[i].Why == ledger.WhyBacklog && s.Backlog.Share > 0: // it must grow in full, and be worked off
 		wants = max(wants, min(dist.Saturate(2*p.Costs.PerSecond*(s.Backlog.Filled+s.Backlog.Unfilled)), p.Costs.Patience))
-	case l.Doubts[i].Why == trial.WhyBacklog && wants == 0: // half of the patience lets it grow
+	case l.Doubts[i].Why == ledger.WhyBacklog && wants == 0: // half of the patience lets it grow
 		larger := dist.Saturate(2 * deepening * deepening * p.Costs.PerSecond * s.Backlog.Filled / float64(phases(s)))
 		e.Patience = min(max(deepening*s.Patience, larger, p.Costs.Trial), 2*p.Costs.Growth, p.Costs.Patience)
 		return e, e.Patience > s.Patience
@@ -52,7 +53,7 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 	var ofBacklogs float64
 	var piloted bool
 	for i, d := range l.Doubts {
-		if deepest = max(deepest, l.Samples[i].Patience); d.Why == trial.WhyBacklog {
+		if deepest = max(deepest, l.Samples[i].Patience); d.Why == ledger.WhyBacklog {
 			ofBacklogs += d.More
 		}
 	}
@@ -68,11 +69,11 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 			// The harm that deeper samples have shown would raise the lower bound, too.
 			one.gain += float64(p.weights.below * min(d.More, max(0, l.Minutes)/float64(len(l.Samples))))
 		}
-		if s.Load == trial.Thin {
+		if s.Load == steady.Thin {
 			one.cost = p.cost(l, effort)
 		}
 		// One large backlog that does no harm speaks for all smaller ones, and a second adds nothing.
-		if pilot := d.Why == trial.WhyBacklog && d.Less == 0 && d.Wants == 0 && effort.Load == s.Load; pilot {
+		if pilot := d.Why == ledger.WhyBacklog && d.Less == 0 && d.Wants == 0 && effort.Load == s.Load; pilot {
 			one.gain *= min(1, float64(effort.Patience)/2/p.Costs.PerSecond/max(1, s.Backlog.Unfilled))
 			if effort.Patience > deepest && s.Length >= l.Often.Length/2 {
 				if piloted {

@@ -6,20 +6,21 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 )
 
 // effort returns that of a new sample: the least with which earlier ones have seen all.
-func (p *Planner) effort(l *estimate.Line) (e trial.Effort) {
+func (p *Planner) effort(l *estimate.Line) (e steady.Effort) {
 	if l.Calm() {
 		e.Sample = p.Costs.Trial / 2 // so that less goes into the warm-up
 	} else if p.lacksRequests(l) {
 		e.Sample = max(longSample*(p.Costs.Trial+p.Costs.Timers), min(spentOn(l)/longSamplePart, trial.WorkMin))
 	}
-	if p.isCostly(l) && !l.Any(func(s *estimate.Sample) bool { return s.Load > trial.Thin }) {
-		e.Load = trial.Thin
+	if p.isCostly(l) && !l.Any(func(s *estimate.Sample) bool { return s.Load > steady.Thin }) {
+		e.Load = steady.Thin
 	}
 	e.Patience = l.Patience
 	if whole := p.against(l, e, l.Often.Exposure); whole.Patience <= p.Costs.Patience {
@@ -46,14 +47,14 @@ func (p *Planner) lacksRequests(l *estimate.Line) bool {
 }
 
 // against returns the effort that shows a collapse during a fault of some seconds, if the line can have one.
-func (p *Planner) against(l *estimate.Line, e trial.Effort, seconds float64) trial.Effort {
+func (p *Planner) against(l *estimate.Line, e steady.Effort, seconds float64) steady.Effort {
 	const storm = 1.5 // retries multiply the events before all requests fail
 	provocation, _ := l.Provocation()
 	switch least := l.LeastLoad(); least {
-	case trial.Transients:
+	case steady.Transients:
 		seconds = l.Mean(func(s *estimate.Sample) float64 { return s.Transient })
 		fallthrough
-	case trial.Throughout, trial.Always:
+	case steady.Throughout, steady.Always:
 		e.Load, e.Fragile = least, cmp.Or(provocation.System, "the system")
 		e.Patience = max(e.Patience, dist.Saturate(storm*p.Costs.PerSecond*seconds))
 	}
@@ -74,7 +75,7 @@ func (p *Planner) isCostly(l *estimate.Line) bool {
 }
 
 // cost returns about how many events a sample of a line takes.
-func (p *Planner) cost(l *estimate.Line, e trial.Effort) float64 {
+func (p *Planner) cost(l *estimate.Line, e steady.Effort) float64 {
 	var events, count float64
 	for i := range l.Samples {
 		if s := &l.Samples[i]; s.Load >= e.Load && s.Patience <= e.Patience && s.Patience >= e.Patience/2 {
@@ -86,7 +87,7 @@ func (p *Planner) cost(l *estimate.Line, e trial.Effort) float64 {
 	}
 	const runsOfMeeting = 4 // as long as that of one incident
 	events = float64(p.Costs.Trial + p.Costs.Timers + e.Sample + e.Patience)
-	if l.Meeting() && e.Load > trial.Thin {
+	if l.Meeting() && e.Load > steady.Thin {
 		return runsOfMeeting * events
 	}
 	return events

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 )
 
@@ -23,7 +24,7 @@ type Step struct {
 	Row    *estimate.Row
 	Group  int // of a new sample
 	Model  int // the sample that is repeated, or whose incidents a stress has
-	Effort trial.Effort
+	Effort steady.Effort
 	Stress trial.Stress
 }
 
@@ -60,7 +61,7 @@ func (s Step) Keep(t trial.Trial) {
 	switch {
 	case s.Action == Sample:
 		r.Samples = append(r.Samples, estimate.Sample{Trial: t, Group: s.Group})
-		if r.LeastLoad() == trial.Always && len(r.Samples) > estimate.Enough {
+		if r.LeastLoad() == steady.Always && len(r.Samples) > estimate.Enough {
 			rest := slices.DeleteFunc(r.Samples[estimate.Enough:], isDispensable)
 			r.Samples = r.Samples[:estimate.Enough+len(rest)]
 		}
@@ -76,7 +77,7 @@ func (s Step) Keep(t trial.Trial) {
 			r.Patience, r.Stresses = t.Patience, slices.DeleteFunc(r.Stresses, func(old trial.Trial) bool { return old.Yield.More > 0 })
 		}
 		// One whole fault with an outage says that the short samples are all too low.
-		r.Erratic = r.Erratic || t.Load == trial.Always && t.Steady == 0 && findsHarm(&t, first)
+		r.Erratic = r.Erratic || t.Load == steady.Always && t.Steady == 0 && findsHarm(&t, first)
 		if confirms(&t, first) {
 			t.Settled, t.Linear, t.Horizon = first.Settled, first.Linear, first.Horizon
 		}
@@ -88,7 +89,7 @@ func (s Step) Keep(t trial.Trial) {
 // downtime, and there may be too many to repeat. But a loss or a broken rule must stay known.
 func isDispensable(s estimate.Sample) bool {
 	breaksRule := slices.ContainsFunc(s.Rules, func(r trial.RuleEvidence) bool { return r.Broken > 0 })
-	return s.Load < trial.Always && s.Lost == 0 && !breaksRule
+	return s.Load < steady.Always && s.Lost == 0 && !breaksRule
 }
 
 // confirms tells whether a repetition has let a backlog grow through the whole fault, without harm.

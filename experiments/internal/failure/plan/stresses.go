@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 )
 
@@ -14,7 +15,7 @@ func (p *Planner) stresses(l *estimate.Line) (o offer) {
 	}
 	_, done := l.Provocation()
 	provocations := min(l.ProvocationsNeeded(), max(estimate.Enough, 2*done), len(l.Samples)) - done
-	if done > 0 && l.LeastLoad() > trial.Thin {
+	if done > 0 && l.LeastLoad() > steady.Thin {
 		provocations = 0
 	}
 	if provocations > 0 {
@@ -60,10 +61,10 @@ func busiest(l *estimate.Line) (found int) {
 }
 
 // stressEffort is a thin load, unless the stress must also show that no request fails at the peak.
-func (p *Planner) stressEffort(l *estimate.Line) trial.Effort {
-	e := trial.Effort{Load: trial.Thin, Patience: l.Patience}
+func (p *Planner) stressEffort(l *estimate.Line) steady.Effort {
+	e := steady.Effort{Load: steady.Thin, Patience: l.Patience}
 	if p.Table.Facts.Daily && l.Class != nil && l.Minutes == 0 && l.First.Kind.Moves {
-		e.Load = trial.Windows
+		e.Load = steady.Windows
 	}
 	return e
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/hazard"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
@@ -196,7 +197,7 @@ func (s *Study) awaitWorstInstant() error {
 		partOfRun = 10  // the delay is at most a tenth of an affordable run, because every run repeats it
 	)
 	// HalfOpenStake is the largest share of a system's threads or connections that a crash now would leave hanging.
-	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.deadline); !possible {
+	if _, possible := hazard.HalfOpenStake(s.baselines[0].world, s.deadline); !possible {
 		return nil
 	}
 	w := s.newWorld(*s.stage, firstRun)
@@ -206,7 +207,7 @@ func (s *Study) awaitWorstInstant() error {
 		if err := w.advanceTo(sim.Time(at)); err != nil {
 			return err
 		}
-		if hangingShare, _ := trial.HalfOpenStake(w.world, s.deadline); hangingShare > worst {
+		if hangingShare, _ := hazard.HalfOpenStake(w.world, s.deadline); hangingShare > worst {
 			worst, s.crashAt = hangingShare, at
 		}
 	}

@@ -1,12 +1,11 @@
 package trial
 
 import (
-	"cmp"
 	"math"
-	"slices"
 	"time"
 
-	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -47,91 +46,6 @@ type catchUp struct {
 	stalled  time.Duration // since then, while a fault is in force
 }
 
-// sizes returns the backlogs.
-func sizes(outlooks []experiments.Outlook) []int64 {
-	all := make([]int64, len(outlooks))
-	for i, o := range outlooks {
-		all[i] = o.Backlog + o.Queued
-	}
-	return all
-}
-
-// reading is the outlooks at some time after a change.
-type reading struct {
-	at       time.Duration
-	outlooks []experiments.Outlook
-}
-
-// growth is what the readings of a phase show of growing backlogs.
-type growth struct {
-	grows   []bool  // nil: none does
-	sure    bool    // it is no chance
-	seconds float64 // in which the fastest would have reached its size
-	queued  string  // the system in which requests pile up, or the network; empty: none
-}
-
-// growthOf compares the last reading with that at half the time. A backlog grows if it has become
-// larger by more than chance, or if it has never become smaller. So does the work that a system
-// puts off while it is more than normal, because timers may drop some of it now and then.
-func (w *watch) growthOf(readings []reading) (g growth) {
-	const (
-		convincing  = 10 // readings, which seldom all rise by chance
-		grownTenths = 12 // of the earlier size: steady growth doubles it, and a large backlog that rests stays below
-		deviations  = 3  // of the difference of two Poisson counts, which chance seldom exceeds
-	)
-	later := readings[len(readings)-1]
-	half := slices.IndexFunc(readings, func(r reading) bool { return 2*r.at > later.at })
-	if half < 1 || w.stage.levels == nil {
-		return g
-	}
-	earlier := readings[half-1]
-	before, now := sizes(earlier.outlooks), sizes(later.outlooks)
-	grew := func(i int, from, to int64) bool { return to > w.stage.levels[i] && 10*to >= grownTenths*from }
-	g.seconds = later.at.Seconds()
-	for i := range now {
-		more := now[i] - before[i]
-		plain := more*more >= deviations*deviations*(now[i]+before[i])
-		rises := grew(i, before[i], now[i]) && (plain || slices.IsSortedFunc(readings, func(a, b reading) int { return cmp.Compare(a.size(i), b.size(i)) }))
-		putOff := i < len(w.world.Systems) && len(w.inForce) > 0 && later.outlooks[i].Backlog > w.stage.levels[i] && !w.catch.draining
-		if !rises && !putOff {
-			continue
-		}
-		if g.grows == nil {
-			g.grows = make([]bool, len(now))
-		}
-		g.grows[i], g.sure = true, g.sure || plain || putOff || len(readings) >= convincing
-		if !rises {
-			continue
-		}
-		g.seconds = min(g.seconds, float64(float64(now[i])*(later.at-earlier.at).Seconds())/float64(more))
-		if grew(i, earlier.outlooks[i].Queued, later.outlooks[i].Queued) {
-			if g.queued = "the network"; i < len(w.world.Systems) { // the last outlook has the transfers
-				g.queued = w.world.Systems[i].Name
-			}
-		}
-	}
-	return g
-}
-
-func (r reading) size(i int) int64 { return r.outlooks[i].Backlog + r.outlooks[i].Queued }
-
-// shrinks tells whether a backlog that is not normal has reached a new low, by more than chance.
-func (p *phase) shrinks(now []int64) (shrinks bool) {
-	const deviations = 2 // of a Poisson count; with fewer, a backlog that rests would often seem to shrink
-	if p.lows == nil || p.stage.levels == nil {
-		p.lows = now
-	}
-	for i, size := range now {
-		less := p.lows[i] - size
-		if less > 0 && (less*less >= deviations*deviations*p.lows[i] || size == 0) {
-			shrinks, p.lows[i] = shrinks || p.lows[i] > p.stage.levels[i], size
-		} else if less < 0 && p.shrank == 0 { // it may still grow while the system reacts
-			p.lows[i] = size
-		}
-	}
-	return shrinks
-}
-
 // expect notes that some backlogs have grown, and will be worked off.
 func (c *catchUp) expect(grows []bool, now []int64) {
 	if c.peaks == nil {
@@ -157,7 +71,7 @@ func (w *watch) follow(d time.Duration) {
 		w.advance(piece)
 		d -= piece
 		left, grown := false, int64(0)
-		for i, size := range sizes(w.world.Outlooks(w.changed)) {
+		for i, size := range steady.Sizes(w.world.Outlooks(w.changed)) {
 			c.peaks[i] = max(c.peaks[i], size)
 			if !c.draining && c.grown[i] && parts*size < (parts-1)*c.peaks[i] {
 				c.draining, c.began, c.low, c.stalled = true, w.now().Sub(w.changed), math.MaxInt64, 0
@@ -190,15 +104,16 @@ func (w *watch) endCatchUp() {
 		return
 	}
 	done := 1.0
-	for i, size := range sizes(w.world.Outlooks(w.changed)) {
+	for i, size := range steady.Sizes(w.world.Outlooks(w.changed)) {
 		if peak := w.catch.peaks[i]; w.catch.grown[i] && size < peak {
 			done = min(done, float64(peak-size)/float64(peak))
 		}
 	}
 	b := &w.out.Backlog
 	rest := float64(b.Drained * (1/max(done, doneMin) - 1))
-	if w.out.Tail += span(rest); !b.Harmless {
-		w.out.Yield.Doubt.Add(Doubt{More: rest, Why: WhyBacklog, Wants: w.stage.workOf(span(rest))})
+	w.out.Tail += steady.Span(rest)
+	if !b.Harmless {
+		w.doubt(ledger.Doubt{More: rest, Why: ledger.WhyBacklog, Wants: w.stage.workOf(steady.Span(rest))})
 	}
 	b.Drained += rest
 	w.catch = catchUp{}

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/workloads/measure"
@@ -24,28 +26,29 @@ func (w *watch) begin(spec *Spec) {
 	// A thin load renews expired values late, which matters where requests are few anyway.
 	const fewEvents = 5000 // about what the shortest trials cost anyway
 	cheap := w.stage.inStep > w.stage.beat && w.stage.workOf(w.stage.inStep) < fewEvents
-	if wait := w.part(w.stage.inStep); wait < w.leadIn+thinWindowsMin*w.step() || cheap {
+	if wait := w.part(w.stage.inStep); wait < w.leadIn+steady.ThinWindowsMin*w.step() || cheap {
 		w.run(wait)
 	} else if work := dist.Saturate(float64(w.stage.idle * w.stage.inStep.Seconds())); work <= w.waitWork() {
 		w.thin(wait)
 		w.run(w.stage.lag + max(w.leadIn, w.step()))
 	} else {
-		w.young = Doubt{Why: youngWhy, Wants: work}
+		w.young = ledger.Doubt{Why: ledger.WhyYoung, Wants: work}
 	}
 	// Long jobs that began together end in waves, and a trial must meet each part of one.
-	if o := w.prospect(0); o.Metered && o.Cycle >= longCycle && o.Cycle <= w.stage.warmUp {
+	if o := w.prospect(0); o.Metered && o.Cycle >= steady.LongCycle && o.Cycle <= w.stage.warmUp {
 		w.run(w.part(o.Cycle))
 	}
 	w.ageData(spec)
 	if w.operator != nil {
 		w.during(w.operator.Forget)
 	}
-	if own := w.run(w.part(w.step()) + w.step()); own.worse(w.stage.normal) || w.stage.normal.worse(own) {
+	if own := w.run(w.part(w.step()) + w.step()); own.Worse(w.stage.normal) || w.stage.normal.Worse(own) {
 		w.usual = own
 	}
 	w.start = w.known()
 	w.restartGauges()
-	w.out.Yield.Seconds, w.out.flawed, w.out.Leaders = 0, w.stage.fallible || w.usual.bad > 0, w.leaders()
+	w.openBooks()
+	w.out.flawed, w.out.Leaders = w.stage.fallible || w.usual.Bad > 0, w.leaders()
 }
 
 // open lets the loads run that end early, and the first elections take place.
@@ -63,7 +66,7 @@ func (w *watch) open() {
 	w.awaitLeaders(experiments.Endless, nil)
 	// A balancer, for example, judges a machine otherwise before its first check.
 	if until := w.prospect(0).Until; w.stage.idle > 0 {
-		w.advance(max(0, min(until.Sub(w.now()), span(float64(w.stage.allowance)/2/w.stage.idle))))
+		w.advance(max(0, min(until.Sub(w.now()), steady.Span(float64(w.stage.allowance)/2/w.stage.idle))))
 	}
 }
 
@@ -75,7 +78,7 @@ func (w *watch) warm() {
 	w.run(w.stage.warmUp)
 	w.leadIn, w.cold = w.stage.leadIn, w.stage.cold
 	for w.cold > 0 && w.events()-from < min(w.effort.Patience, w.most/extraPart) && w.err == nil {
-		w.run(w.now().Sub(began) / lookPart)
+		w.run(w.now().Sub(began) / steady.LookPart)
 		w.leadIn, w.cold = w.now().Sub(began), w.prospect(began).Cold
 	}
 	w.warming = w.events() - from
@@ -87,7 +90,7 @@ func (w *watch) rampUp(step time.Duration) {
 	const first = 1.0 / 32 // of the load: a store gets as much behind a cache that hits 97%
 	for factor := first; factor < 1 && step > 0; factor *= 2 {
 		w.pace(factor)
-		w.advance(span(step.Seconds() / factor))
+		w.advance(steady.Span(step.Seconds() / factor))
 	}
 	w.thinned, w.thinTo = []thinSpan{{Window: measure.Window{To: w.now()}}}, w.now()
 	w.pace(1)

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 )
 
@@ -69,7 +71,7 @@ func (b *Bench) Scaling() (time.Duration, error) {
 	if b.stage.scalers == nil {
 		return 0, nil
 	}
-	w := b.stage.newWatch(0, Effort{}, 2*WaitMax)
+	w := b.stage.newWatch(0, steady.Effort{}, 2*steady.WaitMax)
 	defer w.world.Engine.Close()
 	w.open()
 	if !w.scaleToLoad() {
@@ -81,7 +83,7 @@ func (b *Bench) Scaling() (time.Duration, error) {
 // Drive takes over a new world of the scenario, and runs it for the time that Scaling has returned.
 func (b *Bench) Drive(world *experiments.World, scaling time.Duration) (*Driver, error) {
 	stage := *b.stage
-	w := stage.watchOf(world, Effort{}, Never)
+	w := stage.watchOf(world, steady.Effort{}, ledger.Never)
 	if scaling > 0 {
 		w.open()
 		w.learnCost()

@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 )
 
@@ -19,10 +20,10 @@ func (s *Stage) tryBursts(t *Trial) error {
 		shortest, longest, longer = 25.0, 1600, 4 // bursts, in requests: from 2.4 times the load to 1.2 times
 		lengthsToHeal             = 20            // work the burst off even with little spare capacity
 	)
-	w := s.newWatch(0, Effort{}, s.trialMax())
+	w := s.newWatch(0, steady.Effort{}, s.trialMax())
 	w.begin(&Spec{Hour: atPeak})
 	for requests := shortest; requests <= longest && t.Provocation.Outcome != Tips && w.err == nil; requests *= longer {
-		length := span(requests / s.rate)
+		length := steady.Span(requests / s.rate)
 		w.pace(1 + burstDeviations/math.Sqrt(requests))
 		w.run(length)
 		w.pace(1)
@@ -35,7 +36,7 @@ func (s *Stage) tryBursts(t *Trial) error {
 	t.Events += o.Events
 	if _, spent := errors.AsType[*sim.LimitError](err); spent {
 		if t.Provocation.Outcome != Tips {
-			t.Provocation.Outcome, t.Yield.Wants = Unprovoked, o.Events
+			t.Provocation.Outcome, t.Provocation.Wants = Unprovoked, o.Events
 		}
 		return nil
 	}
@@ -46,10 +47,10 @@ func (s *Stage) tryBursts(t *Trial) error {
 // as the work lasts.
 func (w *watch) staysDown(d time.Duration) (down bool) {
 	const farMore = 1.0 / 3 // of the requests: a collapse fails most, and a short window seldom so many by chance
-	for began := w.now(); w.now().Sub(began) < d+cyclesWatched*w.prospect(began).Cycle; down = true {
+	for began := w.now(); w.now().Sub(began) < d+steady.CyclesWatched*w.prospect(began).Cycle; down = true {
 		if seen := w.run(max(w.step(), w.now().Sub(began)/closeLookPart)); w.err != nil {
 			break
-		} else if seen.share() < w.stage.normal.share()+farMore {
+		} else if seen.Share() < w.stage.normal.Share()+farMore {
 			return false
 		}
 	}

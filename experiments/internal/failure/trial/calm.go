@@ -5,13 +5,15 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 )
 
 // watchCalm simulates a trial without any fault. Its outcome is that of a whole year.
-func (s *Stage) watchCalm(e *Trial) (err error) {
-	w := s.newWatch(e.Replication, e.Effort, s.trialMax())
-	w.begin(&e.Spec)
+func (s *Stage) watchCalm(t *Trial) (err error) {
+	w := s.newWatch(t.Replication, t.Effort, s.trialMax())
+	w.begin(&t.Spec)
 	w.changed = w.now()
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	p.read()
@@ -19,63 +21,89 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	seen, unsettled := p.calm()
 	utilisation := max(slices.Max(p.utilisations()), slices.Max(s.utilisations))
 	risk, _ := p.awaitTriggers(before)
-	whole, flows := w.worth(span(seconds)), p.calmFlows()
-	length := p.since
+	whole, flows := w.worth(steady.Span(seconds)), p.calmFlows()
+	length := p.seen.Since
 	w.out.Erratic = p.outlook.Erratic
 	sales := w.countSales()
+	work := w.workOfYear(flows)
+	undone := w.out.Undone
+	if s.lags {
+		w.passDay(t.Hour)
+		length, whole = s.day, seconds
+	}
+	p.awaitLateLosses()
+	leak := w.leaked(max(p.seen.Since/2, deadlinesToHang*s.lag))
+	t.Response, err = w.close()
+
+	// The run stands for the year. Where it went through no whole day, its first sample does for the answers,
+	// and its flows for their work.
+	var year ledger.Ledger
+	if s.lags {
+		year, t.Sampled = slices.Concat(work, t.Ledger.Times(seconds/s.day.Seconds())), w.counted
+	} else {
+		rules := t.Ledger.Without(ledger.Yield).Without(ledger.Work).Times(seconds / w.counting().To.Sub(w.start).Seconds())
+		answers := ledger.Ledger{wholeYear(ledger.Yield, ledger.Harm{Seconds: float64(seen.Share() * whole)})}
+		year, t.Sampled = slices.Concat(answers, work, rules), seen.Offered
+	}
+	if failsInBursts := utilisation > queueing && seen.Plus(s.normal).MayReach(s.lag); failsInBursts {
+		t.Sampled /= correlation(utilisation, queueing)
+	}
+	t.Undone, t.Sales, t.Lost = undone, sales, float64(t.Lost*seconds)/length.Seconds()
+	t.keep(year)
+	t.atStake = whole - t.Yield.Seconds
+	t.Doubt(leak)
+	t.Doubt(ledger.Doubt{More: float64(risk * t.atStake), Why: ledger.WhyErratic, Wants: ledger.Never})
+	w.doubtCalm(t, unsettled)
+	return err
+}
+
+// wholeYear returns the charge of a sample that stands for all time without faults.
+func wholeYear(account ledger.Account, h ledger.Harm) ledger.Charge {
+	return ledger.Charge{Account: account, For: steady.Span(seconds), Basis: ledger.Skipped, Harm: h}
+}
+
+// workOfYear returns the charges for the work of a year that goes as some flows without a fault.
+func (w *watch) workOfYear(flows []*flow) ledger.Ledger {
 	w.chargeCalm(flows)
-	steady := w.out.Undone.Seconds
-	if s.day > 0 && slices.ContainsFunc(s.routines, func(r routine) bool { return r.strained }) {
+	if w.stage.lags { // the whole day that follows gives the estimate, and only the doubts stay
+		for i := range w.ledger {
+			w.ledger[i].Seconds = 0
+		}
+	}
+	if w.stage.day > 0 && slices.ContainsFunc(w.stage.routines, func(r routine) bool { return r.strained }) {
 		flows = w.peakFlows()
 	}
 	w.chargeOverload(flows)
-	work := w.out.Undone
-	if s.lags {
-		w.passDay(e.Hour)
-		length = s.day
+	return w.ledger.Only(ledger.Work)
+}
+
+// awaitLateLosses lets the timers run out, if that is cheap. What fails now and then may be lost only much
+// later, as a message that no worker can handle.
+func (p *phase) awaitLateLosses() {
+	wait := p.outlook.ExpiresTo.Sub(p.now())
+	mayLoseLater := wait > 0 && p.stage.losses != nil && p.outlook.Backlog > 0
+	if mayLoseLater && float64(p.stage.idle*wait.Seconds()) < float64(p.stage.allowance) {
+		p.stop = cmp.Or(p.stop, p.known())
+		p.thin(wait)
 	}
-	// What fails now and then may be lost only much later, as a message that no worker can handle.
-	wait := p.outlook.ExpiresTo.Sub(w.now())
-	mayLoseLater := wait > 0 && s.losses != nil && p.outlook.Backlog > 0
-	if mayLoseLater && float64(s.idle*wait.Seconds()) < float64(s.allowance) {
-		w.stop = cmp.Or(w.stop, w.known())
-		w.thin(wait)
-	}
-	leak := w.leaked(max(p.since/2, deadlinesToHang*s.lag))
-	e.Response, err = w.close()
-	times := seconds / w.counting().To.Sub(w.start).Seconds()
-	if s.lags {
-		times, whole, work.Seconds = seconds/s.day.Seconds(), seconds, work.Seconds-steady
-		work.Include(e.Undone.Times(times), 1)
-		e.Yield, e.Sampled = e.Yield.Times(times), w.counted
-	} else {
-		e.Yield, e.Sampled = Harm{Seconds: float64(seen.share() * whole)}, seen.offered
-	}
-	if failsInBursts := utilisation > queueing && seen.plus(s.normal).mayReach(s.lag); failsInBursts {
-		e.Sampled /= correlation(utilisation, queueing)
-	}
-	for i := range e.Rules {
-		e.Rules[i].Harm = e.Rules[i].Times(times)
-	}
-	e.Yield.Add(leak)
-	e.Yield.Add(Doubt{More: float64(risk * (whole - e.Yield.Seconds)), Why: WhyErratic, Wants: Never})
-	e.Undone, e.Sales = work, sales
-	e.Lost = float64(e.Lost*seconds) / length.Seconds()
+}
+
+// doubtCalm allows for a system that was not as it is in the long run. unsettled is that of calm.
+func (w *watch) doubtCalm(t *Trial, unsettled bool) {
+	s := w.stage
 	if w.cold > 0 {
-		e.Yield.Doubt.Add(Doubt{Less: e.Yield.Seconds, Why: coldWhy, Wants: farMoreWork * w.warming})
+		t.Doubt(ledger.Doubt{Less: t.Yield.Seconds, Why: ledger.WhyCold, Wants: ledger.FarMoreWork * w.warming})
 	}
 	if unsettled {
-		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Why: calmPileUpWhy, Wants: farMoreWork * e.Events})
+		t.Doubt(ledger.Doubt{More: t.atStake, Why: ledger.WhyCalmPileUp, Wants: ledger.FarMoreWork * t.Events})
 	}
 	if s.unsettled {
-		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Less: e.Yield.Seconds, Why: unsettledWhy, Wants: Never})
+		t.Doubt(ledger.Doubt{More: t.atStake, Less: t.Yield.Seconds, Why: ledger.WhyUnsettled, Wants: ledger.Never})
 	}
-	e.atStake = whole - e.Yield.Seconds
-	s.doubtLasting(e)
-	if i := slices.IndexFunc(s.staged.Faults, func(f experiments.Fault) bool { return judge.HarmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
-		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Why: harmOf(s.staged.Faults[i].Name), Wants: Never})
+	buildsUp := func(f experiments.Fault) bool { return judge.HarmOutlook(&f, 0).Counting }
+	if i := slices.IndexFunc(s.staged.Faults, buildsUp); i >= 0 && s.Watch == 0 {
+		t.Doubt(ledger.Doubt{More: t.atStake, Why: ledger.HarmOf(s.staged.Faults[i].Name), Wants: ledger.Never})
 	}
-	return err
 }
 
 // queueing is the utilisation from which time-outs come in runs, and not independently.
@@ -84,24 +112,24 @@ const queueing = 0.4
 // calm counts the requests of a system without faults. If many wait for their turn, it may be
 // barely overloaded, and is watched for as long as relaxation says. unsettled tells that the
 // allowance has ended before.
-func (p *phase) calm() (seen window, unsettled bool) {
+func (p *phase) calm() (seen steady.Window, unsettled bool) {
 	const (
 		looks   = 8    // at the queues, because their length at one instant says little
 		lossMin = 0.01 // of the requests; fewer may be the first failures of a queue that still grows
 	)
-	for length := max(p.stage.baseline(), span(float64(p.effort.Sample)/p.stage.busy)); p.err == nil; length = p.since {
+	for length := max(p.stage.baseline(), steady.Span(float64(p.effort.Sample)/p.stage.busy)); p.err == nil; length = p.seen.Since {
 		before, waiting := seen, 0.0
-		seen = window{}
+		seen = steady.Window{}
 		for range looks {
 			p.look(p.stage.whole(length / looks))
-			seen, waiting = seen.plus(p.latest), waiting+float64(float64(p.outlook.Waiting)/looks)
+			seen, waiting = seen.Plus(p.seen.Latest), waiting+float64(float64(p.outlook.Waiting)/looks)
 		}
-		steadyLoss := seen.share() > lossMin && seen.like(before) && p.grows == nil
-		full := seen.share() > nearlyAll || steadyLoss
-		if full || p.all.offered >= float64(relaxationArrivals*waiting*waiting) {
+		steadyLoss := seen.Share() > lossMin && seen.Like(before) && p.seen.Backlogs.Grows == nil
+		full := seen.Share() > steady.NearlyAll || steadyLoss
+		if full || p.seen.All.Offered >= float64(steady.RelaxationArrivals*waiting*waiting) {
 			break
 		}
-		if 2*(p.events()-p.from) > p.allowance(reason{}) {
+		if 2*(p.events()-p.from) > p.allowance() {
 			return seen, true
 		}
 	}

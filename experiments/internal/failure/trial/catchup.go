@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/failure/steady"
 	"nines/nodes/ask"
 	"nines/sim"
 )
@@ -22,8 +23,8 @@ func (b Backlog) Brief() bool {
 // countWitnesses counts the requests that could have been answered during a catching up.
 func (w *watch) countWitnesses() {
 	const means, deviations = 2, 3 // of the latency, which few undisturbed requests exceed together
-	mean, variance := w.usual.meanLatency()
-	usual := span(float64(means*mean) + float64(deviations*math.Sqrt(variance*w.usual.offered)))
+	mean, variance := w.usual.MeanLatency()
+	usual := steady.Span(float64(means*mean) + float64(deviations*math.Sqrt(variance*w.usual.Offered)))
 	for i := range w.stage.demands {
 		if !w.stage.demands[i].counted {
 			continue

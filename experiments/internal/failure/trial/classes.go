@@ -13,12 +13,6 @@ import (
 	"nines/sim"
 )
 
-// systemOf returns the name of the system that a process belongs to, also if it is a balancer.
-func systemOf(n *nodes.Node) string {
-	name, _, _ := strings.Cut(n.Name(), ".")
-	return name
-}
-
 // Leads tells whether a process is a leader now.
 func Leads(n *nodes.Node) bool {
 	l, ok := n.Protocol().(experiments.Leader)
@@ -31,7 +25,7 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 	var parts []modes.Part
 	members, turns := make(map[modes.Part][]*nodes.Node), make(map[*nodes.Node]int64)
 	for turn, n := range machines {
-		p := modes.Part{System: systemOf(n), Role: w.RoleOf(n.ID())}
+		p := modes.Part{System: judge.SystemOf(n), Role: w.RoleOf(n.ID())}
 		if members[p] == nil {
 			parts = append(parts, p)
 		}
@@ -61,13 +55,13 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 // isSole tells whether no other process of its system has the role of a process.
 func isSole(w *experiments.World, n *nodes.Node) bool {
 	return !slices.ContainsFunc(w.Cluster.All(), func(other *nodes.Node) bool {
-		return other != n && systemOf(other) == systemOf(n) && w.RoleOf(other.ID()) == w.RoleOf(n.ID())
+		return other != n && judge.SystemOf(other) == judge.SystemOf(n) && w.RoleOf(other.ID()) == w.RoleOf(n.ID())
 	})
 }
 
 func describeMachines(w *experiments.World, machines []*nodes.Node) (all []modes.Machine) {
 	for _, n := range machines {
-		isSoleGuest := func(tenant *nodes.Node) bool { return systemOf(tenant) != systemOf(n) && isSole(w, tenant) }
+		isSoleGuest := func(tenant *nodes.Node) bool { return judge.SystemOf(tenant) != judge.SystemOf(n) && isSole(w, tenant) }
 		all = append(all, modes.Machine{Name: n.Name(), HostsSole: slices.ContainsFunc(n.Tenants(), isSoleGuest)})
 	}
 	return all
@@ -119,7 +113,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 		each.Groups = append(each.Groups, []int64{turn})
 		hit := victims(w, r, turn)
 		if one := r.Target.Each || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
-			if n := w.Cluster.Node(hit[0]); s.staged.System(systemOf(n)) != nil && !slices.Contains(machines, n) {
+			if n := w.Cluster.Node(hit[0]); s.staged.System(judge.SystemOf(n)) != nil && !slices.Contains(machines, n) {
 				machines = append(machines, n)
 			}
 		}
@@ -129,7 +123,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 	case r.Target.Each:
 		r.Machines = describeMachines(w, machines)
 		return Classes(w, machines)
-	case len(w.System(systemOf(machines[0])).Members()) == 1:
+	case len(w.System(judge.SystemOf(machines[0])).Members()) == 1:
 		only := Classes(w, machines)[0]
 		each.Part, each.Sole = only.Part, only.Sole
 	}
@@ -206,7 +200,7 @@ func victims(w *experiments.World, r *modes.Risk, turn int64) []nodes.ID {
 func storesAmong(w *experiments.World, ids []nodes.ID) (bits uint64) {
 	for i, built := range w.Systems {
 		_, stateless := built.Instance.(contract.Interchangeable)
-		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return systemOf(w.Cluster.Node(id)) == built.Name }) {
+		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return judge.SystemOf(w.Cluster.Node(id)) == built.Name }) {
 			bits |= 1 << (i % 64)
 		}
 	}

@@ -3,19 +3,17 @@ package trial
 import (
 	"errors"
 	"fmt"
-	"math"
 	"time"
 
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 	"nines/sim/dist"
 )
 
 // Work is counted in simulated events.
 const (
-	workDefault = 75_000_000         // of a study
-	WorkMin     = 1_000_000          // of a study, whatever its budget is
-	WaitMax     = 12_000_000         // of one wait: what it leaves in memory takes up to 50 bytes for each event
-	Never       = math.MaxInt64 >> 8 // that no budget buys
+	workDefault = 75_000_000 // of a study
+	WorkMin     = 1_000_000  // of a study, whatever its budget is
 )
 
 // Shortfall is the error of a budget that does not buy a trial of each risk.
@@ -39,7 +37,7 @@ func (s *Stage) Costs() Costs {
 	const waitsPerBudget = 8 // so that five trials with one long wait leave work for the other modes
 	return Costs{
 		Trial: s.shortTrial() + s.workOf(s.warmUp), Timers: s.idleWork(s.reacts), Allowance: s.allowance,
-		Patience: min(s.Work/waitsPerBudget, WaitMax), Growth: s.growthWorkMax(), PerSecond: s.busy, Least: s.needs(),
+		Patience: min(s.Work/waitsPerBudget, steady.WaitMax), Growth: s.growthWorkMax(), PerSecond: s.busy, Least: s.needs(),
 	}
 }
 
@@ -83,11 +81,11 @@ func (s *Stage) setBudget() error {
 	}
 	s.allowance = 2*s.shortTrial() + s.workOf(s.scrapes)
 	if s.horizon > s.reacts { // enough for a wait at a thin load, unless heartbeats make that costly
-		samples := s.workOf(min(s.horizon, 2*fastForwardSlices*(s.lag+sliceWindows*s.shortest)))
+		samples := s.workOf(min(s.horizon, 2*steady.Slices*(s.lag+sliceWindows*s.shortest)))
 		s.allowance += samples + min(2*samples, s.idleWork(s.horizon))
 	}
 	if s.followed != nil {
-		s.allowance = max(s.allowance, s.workOf(span(tellingBacklog/s.rate)))
+		s.allowance = max(s.allowance, s.workOf(steady.Span(tellingBacklog/s.rate)))
 	}
 	s.allowance = max(s.allowance, min(s.Work/waitsPerBudget, cheapWait))
 	return nil
@@ -114,7 +112,7 @@ func (s *Stage) trialMax() int64 { return s.Work / trialPart }
 func (s *Stage) growthWorkMax() int64 {
 	const least, partOfBudget = 600_000, 24
 	if len(s.staged.Measures) == 0 {
-		return WaitMax
+		return steady.WaitMax
 	}
 	return max(least, s.Work/partOfBudget)
 }

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/sim"
 )
@@ -33,11 +35,11 @@ func (s *Stage) trySteps() error {
 		rise         = 2 * time.Minute // in which an autoscaler has measured a step, and answered it
 	)
 	hours := s.steepDay()
-	w := s.newWatch(0, Effort{Patience: s.Work / partOfBudget}, s.Work/partOfBudget)
+	w := s.newWatch(0, steady.Effort{Patience: s.Work / partOfBudget}, s.Work/partOfBudget)
 	w.begin(&Spec{Hour: hours[0]})
 	harmless := true
 	for i := 1; i+1 < len(hours) && harmless; i++ {
-		before, left := w.offering, span(hours[i+1]-hours[i])
+		before, left := w.offering, steady.Span(hours[i+1]-hours[i])
 		w.hour = hours[i]
 		w.noteChange()
 		w.pace(1)
@@ -48,9 +50,9 @@ func (s *Stage) trySteps() error {
 		for short := true; short && harmless && left > 0; left -= length {
 			p := &phase{watch: w, left: min(length, left)}
 			p.pass()
-			seenAll := w.err == nil && w.out.Yield.More == 0
-			served := w.probed == 0 && !p.fails(p.all) && p.lastBad == 0
-			short, harmless = p.outlook.Short, seenAll && served && !p.sure
+			seenAll := w.err == nil && w.harm().More == 0
+			served := w.probed == 0 && !p.fails(p.seen.All) && p.seen.LastBad == 0
+			short, harmless = p.outlook.Short, seenAll && served && !p.seen.Backlogs.Sure
 		}
 	}
 	o, err := w.close()
@@ -89,7 +91,7 @@ func (s *Stage) steepDay() (hours []float64) {
 // steepest change that the day can have. Neither a system nor the requests may show a reaction.
 func (s *Stage) tryJump() error {
 	const untilJump, untilEnd = 4, 2 // parts of a trial's work: half in all, because the attempt may be in vain
-	w, reacted := s.newWatch(0, Effort{}, Never), false
+	w, reacted := s.newWatch(0, steady.Effort{}, ledger.Never), false
 	pending := func(o judge.Prospect) judge.Pending {
 		if o.Cycle == 0 && !o.Short {
 			return o.Pending(judge.Counting, judge.Reacting)
@@ -105,7 +107,7 @@ func (s *Stage) tryJump() error {
 		w.noteChange()
 		w.pace(1)
 		seen, settled := w.settle(s.trialMax()/untilEnd, pending)
-		s.lags = !settled || reacted || !seen.plus(w.run(s.lag+s.shortest)).like(s.normal)
+		s.lags = !settled || reacted || !seen.Plus(w.run(s.lag+s.shortest)).Like(s.normal)
 	}
 	o, err := w.close()
 	s.Did(o.Events)
@@ -121,7 +123,8 @@ func (w *watch) passDay(hour float64) {
 	w.hour, w.stop, w.effort.Patience = hour, 0, max(w.effort.Patience, w.most/partOfRun)
 	w.passLevels(min(reactionsToRest*w.stage.reacts, daysMax*w.stage.day)) // the run has begun without any lag
 	w.out, w.gaps, w.start = Response{Leaders: w.out.Leaders}, nil, w.known()
-	w.usual, w.counted, w.lasts = window{}, 0, w.stage.day
+	w.openBooks()
+	w.usual, w.counted, w.lasts = steady.Window{}, 0, w.stage.day
 	w.passLevels(w.stage.day)
 }
 
@@ -153,7 +156,7 @@ func (w *watch) passLevels(length time.Duration) {
 func (d *demand) holds(at float64) time.Duration {
 	const partOfLevel = 20 // a change of 5% is half the usual tolerance of an autoscaler
 	if c := d.curve; c != nil {
-		now, level := span(math.Mod(at, c.Period.Seconds())), d.level(at)
+		now, level := steady.Span(math.Mod(at, c.Period.Seconds())), d.level(at)
 		for _, period := range []time.Duration{0, c.Period} {
 			for _, next := range c.Levels {
 				if period+next.At > now && math.Abs(next.Share-level) > level/partOfLevel {

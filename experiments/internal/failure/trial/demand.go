@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/contract"
@@ -49,6 +50,9 @@ func (s *Stage) setStage() error {
 	stage.Compact, stage.Cap = !s.watchesStaleness(), math.MaxInt64 // it keeps each entry; packed histories have no snapshots
 	stage.Loads, stage.Recorded = slices.Clone(stage.Loads), []string{}
 	s.staged, s.demands = &stage, make([]demand, len(stage.Loads))
+	for _, p := range stage.Systems {
+		s.systems = append(s.systems, p.Name)
+	}
 	for i := range stage.Loads {
 		l, d := &stage.Loads[i], &s.demands[i]
 		if d.lasts = l.Script == nil && l.To >= s.Scenario.Window.To; d.lasts {
@@ -188,7 +192,7 @@ func (d *demand) level(at float64) float64 {
 	case at == atTrough:
 		return slices.MinFunc(d.curve.Levels, func(a, b workloads.Level) int { return cmp.Compare(a.Share, b.Share) }).Share
 	}
-	t := sim.Time(span(math.Mod(at, d.curve.Period.Seconds())))
+	t := sim.Time(steady.Span(math.Mod(at, d.curve.Period.Seconds())))
 	return d.curve.Highest(t, t+1)
 }
 
@@ -228,23 +232,18 @@ func (w *watch) step() time.Duration {
 		shortest   = 250 * time.Millisecond // in less, even many requests show only one instant of a queue
 	)
 	rate := max(w.offering, w.stage.rate/troughPart)
-	return w.stage.whole(max(span(fewest/rate), min(longEnough, span(plenty/rate)), shortest))
+	return w.stage.whole(max(steady.Span(fewest/rate), min(longEnough, steady.Span(plenty/rate)), shortest))
 }
 
-// whole rounds a window up, so that a load which changes quickly is the same in each.
-func (s *Stage) whole(d time.Duration) time.Duration {
-	if s.beat == 0 {
-		return d
-	}
-	return (d + s.beat - 1) / s.beat * s.beat
-}
+// whole rounds a window up to whole beats of the load.
+func (s *Stage) whole(d time.Duration) time.Duration { return steady.WholeBeats(d, s.beat) }
 
 // turn returns the time in which each user asks once, on average.
 func (w *watch) turn() (d time.Duration) {
 	for i := range w.stage.demands {
 		if l := &w.stage.staged.Loads[i]; w.stage.demands[i].counted {
 			rate := float64(w.stage.demands[i].rate * max(w.stage.demands[i].level(w.hour), 1.0/troughPart))
-			d = max(d, span(float64(cmp.Or(l.Users, workloads.UsersDefault))/rate))
+			d = max(d, steady.Span(float64(cmp.Or(l.Users, workloads.UsersDefault))/rate))
 		}
 	}
 	return d

@@ -12,8 +12,10 @@
 // real load between them. Once every system says that nothing can change any more
 // ([experiments.Settling]), a sample stands for the rest of the fault.
 //
-// Each wait has an allowance of work. A trial that uses it up skips the rest anyway, and that time
-// is a [Doubt]: wholly bad in the upper bound, and wholly good in the lower one if it may have healed.
+// Package steady makes these decisions from readings of the world, and this package carries them out.
+// Each wait has an allowance of work. A trial that uses it up skips the rest anyway, and that time is
+// a doubt: wholly bad in the upper bound, and wholly good in the lower one if it may have healed. All harm
+// and doubt goes into a [ledger.Ledger], whose sum is the result. Package hazard adds what no trial can see.
 //
 // The smallest program is
 //
@@ -24,14 +26,15 @@
 // # Files
 //
 //   - stage, risk, demand, survey, classes, leaders, day, costs, memory: the survey.
-//   - spec, response, cause: the values that go in and come out.
+//   - spec, response: the values that go in and come out.
 //   - run, play, calm, stress, provoke, burst: the sorts of trials.
 //   - begin, failovers, drift, layouts, scaling: a world as the year has it.
-//   - watch, window, gauges, levels, backlog, catchup: what a run measures.
-//   - phase, reason, thin, stride, skip, erratic: when the load is thinned, and when time is skipped.
+//   - watch, gauges, levels, backlog, catchup, view: what a run reads from its world.
+//   - phase, thin, stride, skip, erratic, recovery: how it carries out a decision.
+//   - books: its ledger.
 //   - follow, flow, fluid, undone: the work behind the answers.
-//   - thresholds: those that several files share.
-//   - rules, pool, shares, renewal, operator, connections, orphans, rooms, stock: what else a year judges.
+//   - rules, pool, shares, renewal, operator, stock: what else a year judges.
+//   - bench, driver: the same machinery for nines spof.
 //
 // # The work behind the answers
 //

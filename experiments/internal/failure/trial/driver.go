@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 )
@@ -39,8 +40,8 @@ func (d *Driver) Begin(at sim.Time) error {
 // Advance runs the real load up to an instant.
 func (d *Driver) Advance(to sim.Time) error {
 	p := &d.p
-	p.before, p.latest, p.paused = p.latest, p.run(to.Sub(p.now())), false
-	p.noteWindow(p.fails(p.latest))
+	p.seen.Before, p.seen.Latest, p.seen.Strides.Paused = p.seen.Latest, p.run(to.Sub(p.now())), false
+	p.noteWindow(p.fails(p.seen.Latest))
 	p.readLevels()
 	return p.err
 }
@@ -54,7 +55,10 @@ func (d *Driver) Stride(until sim.Time) error {
 	const looks = 16 // in the time since the load was last thin, so that a long wait has few
 	p := &d.p
 	p.left = lasting
-	if p.read(); !p.stride(until) {
+	p.read()
+	if length := steady.StrideLength(p.view(), until); length > 0 {
+		p.stride(length)
+	} else {
 		p.look(max(p.step(), p.now().Sub(max(p.changed, p.thinTo))/looks))
 	}
 	return p.err
@@ -67,9 +71,9 @@ func (d *Driver) Outage(to sim.Time) error {
 	if p.read(); p.outlook.Metered {
 		return d.Advance(to)
 	}
-	served := p.probes.offered - p.probes.bad
+	served := p.probes.Offered - p.probes.Bad
 	p.left = lasting
-	p.probe(to.Sub(p.now()), func() bool { return p.probes.offered-p.probes.bad > served })
+	p.probe(to.Sub(p.now()), func() bool { return p.probes.Offered-p.probes.Bad > served })
 	return p.err
 }
 
@@ -77,7 +81,7 @@ func (d *Driver) Outage(to sim.Time) error {
 func (d *Driver) RealSince() sim.Time { return d.p.thinTo }
 
 // Loaded returns in how much time the real load would have sent the requests since the fault.
-func (d *Driver) Loaded() time.Duration { return span((d.p.sent - d.onset.sent) / d.p.offering) }
+func (d *Driver) Loaded() time.Duration { return steady.Span((d.p.sent - d.onset.sent) / d.p.offering) }
 
 // Leak is a level that requests hold beyond their deadline, and that may yet reach its limit.
 type Leak struct {
@@ -90,11 +94,11 @@ type Leak struct {
 // Leak returns one that rises, if any does, and of these one that is not used up.
 func (d *Driver) Leak() (leak Leak) {
 	d.p.left = lasting
-	for _, t := range d.p.levelTrends() {
-		found := Leak{System: t.system, Level: t.level.Name, Rising: t.newHigh, UsedUp: t.level.Stuck >= t.level.Limit}
+	for _, t := range steady.LevelTrends(d.p.view()) {
+		found := Leak{System: t.System, Level: t.Level.Name, Rising: t.NewHigh, UsedUp: t.Level.Stuck >= t.Level.Limit}
 		// The fault is never repaired, so what is never given back runs out however slowly it is taken.
-		mayFillLater := t.level.Holds == experiments.Endless && t.safe != experiments.Endless
-		if (t.mayFill || mayFillLater) && (!leak.Rising || leak.UsedUp && found.Rising) {
+		mayFillLater := t.Level.Holds == experiments.Endless && t.Safe != experiments.Endless
+		if (t.MayFill || mayFillLater) && (!leak.Rising || leak.UsedUp && found.Rising) {
 			leak = found
 		}
 	}

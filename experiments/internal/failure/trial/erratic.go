@@ -1,6 +1,8 @@
 package trial
 
 import (
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/trigger"
 	"nines/experiments/internal/vocabulary/contract"
@@ -16,7 +18,7 @@ import (
 
 // quietState is that in which a sample began.
 type quietState struct {
-	window
+	window      steady.Window
 	at          sim.Time
 	sent        float64
 	transitions int64
@@ -24,7 +26,7 @@ type quietState struct {
 }
 
 func (p *phase) beforeSample() quietState {
-	return quietState{p.latest, p.now(), p.sent, p.world.Transitions(), p.outlook}
+	return quietState{p.seen.Latest, p.now(), p.sent, p.world.Transitions(), p.outlook}
 }
 
 // watchChance looks for the signs after a sample. It returns the share of the requests that triggers
@@ -33,12 +35,12 @@ func (p *phase) watchChance(before quietState) (risk float64, changed bool) {
 	if len(p.inForce) == 0 || p.cancels || p.brief || p.left <= 0 {
 		return 0, false
 	}
-	sample := p.latest
+	sample := p.seen.Latest
 	flipped := p.world.Transitions() != before.transitions && before.outlook.Cycle == 0 && p.differsNow(before.window)
 	if risk, changed = p.awaitTriggers(before); changed {
 		return 0, true
 	}
-	p.out.Erratic, p.latest = p.out.Erratic || flipped || p.hasNearMiss(), sample
+	p.out.Erratic, p.seen.Latest = p.out.Erratic || flipped || p.hasNearMiss(), sample
 	return risk, false
 }
 
@@ -50,7 +52,7 @@ func (p *phase) hasNearMiss() bool {
 // noteOutageLength follows a fault that was watched in full for the outages that chance sets off.
 // Requests fail together in these, so trials without any rule out three outages, and not three requests.
 func (p *phase) noteOutageLength() {
-	if p.effort.Load != Always || len(p.inForce) == 0 {
+	if p.effort.Load != steady.Always || len(p.inForce) == 0 {
 		return
 	}
 	longest, watched := p.stage.reacts, p.now().Sub(p.changed)
@@ -58,18 +60,18 @@ func (p *phase) noteOutageLength() {
 		longest = max(longest, t.Lasts)
 	}
 	const partial = 0.1 // of an outage: a trial with more harm has met one, and the variance tells of these
-	if outage := p.worth(min(longest, watched)); p.out.Yield.Seconds-p.untilChange.Seconds < partial*outage {
+	if outage := p.worth(min(longest, watched)); p.harm().Seconds-p.untilChange.Sum(ledger.Yield).Seconds < partial*outage {
 		p.out.Resolution = max(p.out.Resolution, outage)
 	}
 }
 
 // differsNow tells whether an outage has begun or ended since some window.
-func (p *phase) differsNow(before window) bool {
-	if p.latest.bad+before.bad == 0 {
+func (p *phase) differsNow(before steady.Window) bool {
+	if p.seen.Latest.Bad+before.Bad == 0 {
 		return false
 	}
 	p.look(p.step())
-	begun, ended := before.bad == 0 && p.latest.worse(before), p.latest.bad == 0 && before.worse(p.latest)
+	begun, ended := before.Bad == 0 && p.seen.Latest.Worse(before), p.seen.Latest.Bad == 0 && before.Worse(p.seen.Latest)
 	return begun || ended
 }
 
@@ -97,7 +99,7 @@ func (p *phase) awaitTriggers(before quietState) (risk float64, newCycle bool) {
 			}
 		}
 		spent := p.events() >= end || p.left <= p.now().Sub(before.at) || p.err != nil
-		if !vague || spent || newCycle || p.latest.share() >= nearlyAll || p.acted() {
+		if !vague || spent || newCycle || p.seen.Latest.Share() >= steady.NearlyAll || p.acted() {
 			return min(1, risk), newCycle
 		}
 	}
@@ -129,7 +131,7 @@ func (p *phase) triggers(since sim.Time, loaded float64) (all []ownedTrigger) {
 	add(len(p.world.Systems), p.world.Breakers(since, loaded))
 	for i, built := range p.world.Systems {
 		if e, ok := built.Instance.(contract.Ejecting); ok {
-			if own, left := e.Ejectors(since, loaded); own != nil && p.utilisations()[i] >= NearCapacity*left {
+			if own, left := e.Ejectors(since, loaded); own != nil && p.utilisations()[i] >= steady.NearCapacity*left {
 				add(i, own)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
@@ -153,6 +154,6 @@ func (w *watch) awaitLeaders(most time.Duration, done func() bool) {
 		if wait <= 0 || done != nil && done() {
 			return
 		}
-		w.advance(min(wait, max(time.Second, w.now().Sub(changed)/lookPart)))
+		w.advance(min(wait, max(time.Second, w.now().Sub(changed)/steady.LookPart)))
 	}
 }

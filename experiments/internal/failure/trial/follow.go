@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
@@ -24,6 +25,7 @@ type gap struct {
 	renewals renewals // in the sample
 	faulty   bool     // a fault was in force
 
+	place        place    // in the ledger
 	at, until    sim.Time // it was skipped; the next change came
 	length, hour float64
 	thin         bool // it went by at a thin load, so no wait is cut short
@@ -47,17 +49,17 @@ func (p *phase) canExpire(load int) bool {
 
 // steadySince returns from when requests show the state that the phase has reached.
 func (p *phase) steadySince() sim.Time {
-	settled := min(max(p.quietFrom, p.expired()), p.known()-sim.Time(p.step()))
+	settled := min(max(p.seen.QuietFrom, steady.Expired(p.outlook.Outlook, p.now())), p.known()-sim.Time(p.step()))
 	if p.uneventful {
 		settled = 0
 	}
-	return max(p.known()-sim.Time(p.since/2), settled, p.thinTo, p.changed)
+	return max(p.known()-sim.Time(p.seen.Since/2), settled, p.thinTo, p.changed)
 }
 
 // await goes on at the full load until the flow of each followed load is clear, or for some work.
 func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*flow, sure bool) {
 	const flowLookPart = 3 // longer windows than those of lookPart, because each look reads all requests again
-	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.since/flowLookPart))) {
+	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.seen.Since/flowLookPart))) {
 		flows, sure = make([]*flow, len(p.stage.demands)), true
 		for _, load := range p.stage.followed {
 			flows[load] = p.flowOf(load, p.steadySince())
@@ -117,8 +119,8 @@ func (p *phase) belowCritical(load int, f *flow) bool {
 // nextGap returns what would stand for time that is skipped now, after at most so much more work.
 func (p *phase) nextGap(work int64) gap {
 	flows, sure := p.await(work, p.standsForRest)
-	g := gap{sample: measure.Window{From: p.steadySince(), To: p.known()}, flows: flows, at: p.now(), until: sim.Never, hour: p.hour, harms: !sure, heals: !sure}
-	g.fails, g.holds = p.fails(p.latest), slices.ContainsFunc(p.stage.followed, func(load int) bool {
+	g := gap{sample: measure.Window{From: p.steadySince(), To: p.known()}, flows: flows, place: p.place(), at: p.now(), until: sim.Never, hour: p.hour, harms: !sure, heals: !sure}
+	g.fails, g.holds = p.fails(p.seen.Latest), slices.ContainsFunc(p.stage.followed, func(load int) bool {
 		return flows[load].waiting() > p.stage.routines[load].level || flows[load].backlog.Stranded > 0 || flows[load].harm() > 0
 	})
 	g.renewals, g.faulty = p.sinceReaction(), len(p.inForce) > 0
@@ -141,14 +143,19 @@ func (p *phase) leave(g gap, length time.Duration) {
 	}
 }
 
-// needsFullLoad tells whether a thin load would hide what becomes of a backlog until an instant.
-func (p *phase) needsFullLoad(until sim.Time) bool {
-	cheap := p.stage.workOf(min(p.left, until.Sub(p.changed))) < p.allowance(reason{})/2
-	return slices.ContainsFunc(p.stage.followed, func(load int) bool {
+// readWork returns the state of what answered requests have left to be done.
+func (p *phase) readWork() (work steady.Work) {
+	if thinsNothing := max(p.outlook.Until, p.outlook.ExpiresTo) <= p.now() && p.outlook.Cycle == 0; thinsNothing {
+		return work // only a thin load asks, and this reads all requests again
+	}
+	for _, load := range p.stage.followed {
 		f := p.flowOf(load, p.steadySince())
-		matters := p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0 || p.belowCritical(load, f)
-		return f.waiting() > p.stage.routines[load].level && (cheap || matters)
-	})
+		if f.waiting() > p.stage.routines[load].level {
+			work.Waits = true
+			work.Matters = work.Matters || p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0 || p.belowCritical(load, f)
+		}
+	}
+	return work
 }
 
 // awaitWork lets the work end that the faults have held up, once they are all over.
@@ -168,7 +175,7 @@ func (p *phase) awaitWork() {
 		}
 		usual, rest := &p.stage.routines[load], &p.rests[load]
 		rest.stands = left && !moved && usual.overload == nil
-		rest.stuck = rest.stands && p.since > stuckAfter+jobLengths*usual.takes && p.outlook.Pending(judge.Counting, judge.Reacting).Cause == judge.Settled
+		rest.stuck = rest.stands && p.seen.Since > stuckAfter+jobLengths*usual.takes && p.outlook.Pending(judge.Counting, judge.Reacting).Cause == judge.Settled
 		pilesUp := f.overloaded() && !usual.strained || f.grows() && rest.stands
 		rest.lasts = pilesUp || f.harm() > noise+float64(margin*p.stage.wasted)
 		waits := usual.overload == nil && (left || f.waiting() > usual.level)

@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 )
 
@@ -13,7 +14,7 @@ func (s *Stage) surveyNodes() error {
 	if !s.sharesNodes {
 		return nil
 	}
-	w := s.newWatch(0, Effort{}, s.trialMax())
+	w := s.newWatch(0, steady.Effort{}, s.trialMax())
 	w.hour = atPeak
 	w.open()
 	w.scaleToLoad()

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
@@ -106,48 +108,25 @@ func (p phase) passActs() (quiet bool) {
 // needsAlerts tells whether it matters when alerts fire and clear.
 func (p *phase) needsAlerts() bool { return p.awaited || p.duty().Waiting > 0 }
 
-// attended adds the alerts to the reason why a phase must go on. They can be taken through
-// skipped time only after they have seen the steady state for long enough.
-func (p *phase) attended(r reason) reason {
-	if r.why != nil {
-		p.steadyFrom = 0
-	} else if p.steadyFrom == 0 {
-		p.steadyFrom = p.now()
+// extrapolate lets the monitor learn how its series go on through skipped time, and tells whether it is sure.
+func (p *phase) extrapolate(v *steady.View) (sure bool) {
+	var steadyFor time.Duration
+	if v.SteadyFrom > 0 {
+		steadyFor = v.Now.Sub(v.SteadyFrom)
 	}
-	switch {
-	case !p.needsAlerts():
-	case r.why != nil:
-		if r.heals = true; p.mixed() { // the few requests of a thin load would make alerts fire by chance
-			r.until = 0
-		}
-	case !p.extrapolate() || p.now().Sub(p.steadyFrom) < cyclesWatched*p.outlook.Cycle:
-		return reason{why: alertsWhy, heals: true, harms: p.mistakeDrawn || p.awaited}
-	}
-	return r
-}
-
-// mixed tells whether some requests fail, and others do not.
-func (p *phase) mixed() bool { return p.fails(p.latest) && p.latest.share() < nearlyAll }
-
-// nearlyAll is the share of failures from which a state cannot get worse.
-const nearlyAll = 0.99
-
-func (p *phase) extrapolate() (sure bool) {
-	var steady time.Duration
-	if p.steadyFrom > 0 {
-		steady = p.now().Sub(p.steadyFrom)
-	}
-	return p.operator.Extrapolate(steady, p.mixed())
+	return p.operator.Extrapolate(steadyFor, v.Mixed())
 }
 
 // skip skips the rest of the phase, or the time until the operator acts. A share of the requests
 // fails meanwhile. It returns how much time that was.
 func (p *phase) skip(share float64) (skipped time.Duration) {
-	if skipped = p.left; p.needsAlerts() || p.duty().Busy {
-		p.extrapolate()
+	skipped = p.left
+	at := p.place()
+	if p.needsAlerts() || p.duty().Busy {
+		p.extrapolate(p.view())
 		p.during(func() { skipped = p.operator.Skip(p.left) })
 	}
-	p.out.Yield.Lasting += p.assume(share, skipped)
+	p.assume(at, ledger.Skipped, share, skipped)
 	p.out.Steady, p.skipped = p.out.Steady+p.worth(skipped), time.Duration(sim.Time(p.skipped).Add(skipped))
 	p.spend(skipped)
 	p.assumeTraffic(skipped, 0)
@@ -167,6 +146,6 @@ func (w *watch) during(do func()) {
 // would then have come sooner.
 func (w *watch) endShift() {
 	if len(w.assigned) > 0 && w.out.flawed && w.duty().Restless {
-		w.out.Yield.Doubt.Add(Doubt{Less: max(0, w.out.Yield.Seconds), Why: falseAlertsWhy, Wants: Never})
+		w.doubt(ledger.Doubt{Less: max(0, w.harm().Seconds), Why: ledger.WhyFalseAlerts, Wants: ledger.Never})
 	}
 }

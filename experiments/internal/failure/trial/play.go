@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
 )
 
@@ -24,7 +26,7 @@ type change struct {
 func (e *Trial) changes() (all []change) {
 	for i, in := range e.Incidents {
 		for place, b := range in.Blows {
-			at, number := sim.Time(span(in.From-e.Incidents[0].From)).Add(b.After), uint64(len(all)/2)
+			at, number := sim.Time(steady.Span(in.From-e.Incidents[0].From)).Add(b.After), uint64(len(all)/2)
 			errs := slices.Contains(in.Errs, place)
 			all = append(all, change{time.Duration(at), 0, i, number, false, errs, b}, change{time.Duration(at.Add(b.For)), 0, i, number, true, errs, b})
 		}
@@ -51,8 +53,8 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 	w.aim(t, changes)
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
 	matters := func(c change) bool { return !modes.IsRescue(c.Fault) && (strikes(c) && !w.cutShort(c) || w.out.flawed) }
-	over := span(slices.MaxFunc(t.Incidents, func(a, b modes.Incident) int { return cmp.Compare(a.To, b.To) }).To - t.Incidents[0].From)
-	lastOnset := span(t.Incidents[len(t.Incidents)-1].From - t.Incidents[0].From)
+	over := steady.Span(slices.MaxFunc(t.Incidents, func(a, b modes.Incident) int { return cmp.Compare(a.To, b.To) }).To - t.Incidents[0].From)
+	lastOnset := steady.Span(t.Incidents[len(t.Incidents)-1].From - t.Incidents[0].From)
 	w.lasts = over
 	w.world.AwaitEvictionsUpTo(max(tolerationMax, over))
 	ends := make([]func(), len(changes)/2)
@@ -82,7 +84,7 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 	}
 	w.endShift()
 	w.doubtBeginning(over)
-	w.out.Yield.Add(w.leaked(w.now().Sub(w.changed)))
+	w.doubt(w.leaked(w.now().Sub(w.changed)))
 	w.out.Linear = w.out.Settled && len(ends) == 1 && len(w.assigned) == 0 && w.out.Backlog.Share == 0
 	return w.close()
 }
@@ -90,16 +92,16 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 // doubtBeginning allows for caches that were not as the year has them, under faults of some length.
 func (w *watch) doubtBeginning(length time.Duration) {
 	const coldMargin = 2 // the share of the misses is itself a rough one
-	y := &w.out.Yield
+	y := w.harm()
 	if w.stage.horizon > 0 && w.stage.inStep > 0 && !w.out.partial { // after that, all values have expired anyway
 		length = min(length, w.stage.horizon)
 	}
 	if w.cold > 0 { // a colder cache can only do worse
-		y.Add(Doubt{Less: max(0, min(y.Seconds, float64(coldMargin*w.cold*length.Seconds()))), Why: coldWhy, Wants: farMoreWork * w.warming})
+		w.doubt(ledger.Doubt{Less: max(0, min(y.Seconds, float64(coldMargin*w.cold*length.Seconds()))), Why: ledger.WhyCold, Wants: ledger.FarMoreWork * w.warming})
 	}
 	if w.young.Wants > 0 {
 		w.young.More = max(0, w.lasts.Seconds()-y.Seconds)
-		y.Add(w.young)
+		w.doubt(w.young)
 	}
 }
 
@@ -138,7 +140,8 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 
 // noteChange begins the time in which the systems react to something.
 func (w *watch) noteChange() {
-	w.changed, w.strode, w.untilChange = w.now(), false, w.out.Yield
+	w.changed, w.strode, w.untilChange = w.now(), false, w.ledger
+	w.changes++
 	w.restartGauges()
 	clear(w.failed)
 	for i := range w.gaps {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/sim/tier"
 )
@@ -23,7 +24,7 @@ systems:
   web: {kind: service, on: pool, machines: 3, balancer: caller, service: 10ms, deploy: ` + deploy + `}
 load: {users: {calls: web, open: 30/s}}
 faults: {wear: {crash: web.1, mtbf: 30d, repair: 1h}}`)
-		spec.Load, spec.Stress = trial.Thin, &trial.Stress{Provoke: true}
+		spec.Load, spec.Stress = steady.Thin, &trial.Stress{Provoke: true}
 		got := must(stage.Run(spec))
 		if p := got.Provocation; p.Outcome != trial.Recovers || got.Erratic || !slices.Equal(p.Stalled, []string{"web"}) {
 			t.Errorf("%s: %+v, erratic: %t", name, p, got.Erratic)
@@ -39,7 +40,7 @@ func TestAShrinkingQueueIsNoLastingHarm(t *testing.T) {
 systems: {web: {kind: service, machines: 2, cores: 1, service: 200ms, deploy: {start: 1s, readiness: {period: 1s, probe: tcp}}}}
 load: {users: {calls: web, open: 7.5/s, arrivals: constant, deadline: 2s}}
 faults: {wear: {crash: each(web), mtbf: 30d, repair: 4h}}`)
-	spec.Patience = trial.WaitMax
+	spec.Patience = steady.WaitMax
 	if got := must(stage.Run(spec)).Yield; math.Abs(got.Seconds-625) > 40 {
 		t.Errorf("%+v", got)
 	}

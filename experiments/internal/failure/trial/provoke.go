@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -20,6 +22,7 @@ type Provocation struct {
 	Outcome Outcome
 	System  string   // whose stall the system did not recover from
 	Stalled []string // all that were tried
+	Wants   int64    // about how many events would have told whether it Tips, if the work ran out before that
 }
 
 // Outcome is how a state has stood a provocation. A later one is worse.
@@ -35,14 +38,14 @@ const (
 )
 
 // Why returns the cause of the doubt that a provocation leaves, unless it Recovers.
-func (p Provocation) Why() Cause {
+func (p Provocation) Why() ledger.Cause {
 	switch p.Outcome {
 	case Unprovoked:
-		return WhyUnprovoked
+		return ledger.WhyUnprovoked
 	case Tips:
-		return WhyBurst
+		return ledger.WhyBurst
 	}
-	return collapseOf(p.System)
+	return ledger.CollapseOf(p.System)
 }
 
 // provokeWhileShort provokes the state in which pods are out of rotation and not yet replaced. It
@@ -50,7 +53,7 @@ func (p Provocation) Why() Cause {
 func (p *phase) provokeWhileShort() {
 	if v := &p.out.Provocation; p.stress != nil && p.stress.Provoke && !p.cancels && v.Outcome == Unprovoked {
 		began, from := p.now(), p.events()
-		if p.provoke(failoverMax); v.Outcome == Collapses {
+		if p.provoke(steady.FailoverMax); v.Outcome == Collapses {
 			v.Outcome = CollapsesWhileShort
 		}
 		p.spend(min(p.left, p.now().Sub(began)))
@@ -68,11 +71,11 @@ func (w *watch) provokeLasting() {
 // provoke stalls each bottleneck of the present state, and lets timers help for some time. The
 // failures that this causes are no harm.
 func (w *watch) provoke(timers time.Duration) {
-	harm, v := w.out.Yield, &w.out.Provocation
-	defer func() { w.out.Yield, w.stalledTo = harm, w.now() }()
+	charges, v := w.ledger, &w.out.Provocation
+	defer func() { w.ledger, w.stalledTo = charges, w.now() }()
 	w.run(max(0, max(w.thinTo, w.changed).Add(w.stage.lag).Sub(w.now())))
 	before, utilisations := w.run(2*w.step()), w.utilisations()
-	if v.Outcome = max(v.Outcome, Recovers); before.share() > stopped {
+	if v.Outcome = max(v.Outcome, Recovers); before.Share() > steady.Stopped {
 		return
 	}
 	if w.stalledAt == nil {
@@ -101,9 +104,6 @@ func (w *watch) provoke(timers time.Duration) {
 
 // isRelease tells whether a fault replaces all processes of a system. Maintenance only moves some.
 func (c change) isRelease() bool { return c.Fault.Kind.Moves && c.Fault.Kind.Whole }
-
-// stopped is the share of failures above which a short window cannot tell a collapse from the state itself.
-const stopped = 0.9
 
 // bottlenecks returns the systems to stall. Without a fault these are all. A degraded state adds
 // only those that a fault has hit or made busier, and the caches in front of them.
@@ -135,7 +135,7 @@ func (w *watch) isHit(system experiments.Built) bool {
 
 // withstands tells whether the requests recover from a stall of a system. Health checks may take a
 // paused machine out before its queue fills. Such a system is also slowed down, which they may not notice.
-func (w *watch) withstands(system experiments.Built, before window, timers time.Duration) bool {
+func (w *watch) withstands(system experiments.Built, before steady.Window, timers time.Duration) bool {
 	const (
 		overload       = 4    // times the capacity: the queue then fills nearly as fast as in a pause
 		utilisationMin = 0.02 // below that, the cores would bear fifty tries of each request
@@ -193,7 +193,7 @@ func (w *watch) stall(system experiments.Built) time.Duration {
 
 // recovers runs the real load after a stall, until requests fare as they did before it. It gives
 // up when the timers have run out and the queues have not become shorter for long.
-func (w *watch) recovers(before window, stall, timers time.Duration) bool {
+func (w *watch) recovers(before steady.Window, stall, timers time.Duration) bool {
 	const (
 		stallsToHeal = 10   // work a backlog off at a utilisation of 90%
 		runaway      = 4    // times the queue that the stall has left: no timer will undo that
@@ -206,19 +206,19 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 	var cycles time.Duration // a breaker that has just closed no longer tells of them
 	for low, good := first, 0; w.err == nil; {
 		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/closeLookPart)))
-		if good++; seen.share() > before.share()+tolerance && seen.worse(before) {
+		if good++; seen.Share() > before.Share()+tolerance && seen.Worse(before) {
 			good = 0
 		}
 		queued, o := w.inQueues(ended), w.prospect(ended)
-		if good >= 2 && queued <= first+seen.offered {
+		if good >= 2 && queued <= first+seen.Offered {
 			return true
 		}
 		if queued < progress*low {
 			low, shrank = queued, w.now()
 		}
-		cycles = max(cycles, cyclesWatched*o.Cycle)
-		if overloaded := queued > seen.offered; overloaded { // otherwise requests fail only until a breaker closes
-			cycles = min(cycles, max(timers, failoverMax))
+		cycles = max(cycles, steady.CyclesWatched*o.Cycle)
+		if overloaded := queued > seen.Offered; overloaded { // otherwise requests fail only until a breaker closes
+			cycles = min(cycles, max(timers, steady.FailoverMax))
 		}
 		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(cycles)
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
@@ -251,8 +251,8 @@ func (w *watch) isOverloaded() bool {
 	since := w.mark()
 	seen := w.run(2 * w.step())
 	outlooks := w.world.Outlooks(w.changed)
-	return float64(w.atHardware(outlooks)) > seen.offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
+	return float64(w.atHardware(outlooks)) > seen.Offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
 		sum, squares := w.worked(b.Instance, since)
-		return squares > NearCapacity*sum*w.now().Sub(since.at).Seconds()
+		return squares > steady.NearCapacity*sum*w.now().Sub(since.at).Seconds()
 	})
 }

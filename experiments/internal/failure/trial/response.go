@@ -1,14 +1,18 @@
 package trial
 
 import (
+	"slices"
 	"time"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
 // Response is what one run showed, or all runs of a trial. That of a trial without faults is for a whole year.
 type Response struct {
-	Yield  Harm           // to the answers, beyond that of a normal day
+	// Invariant: the three harms are the sums of the accounts of the Ledger. Only keep sets them.
+	Ledger ledger.Ledger
+	Yield  ledger.Harm    // to the answers, beyond that of a normal day
 	Undone Undone         // on top, to the work behind them
 	Rules  []RuleEvidence // by Options.Rules
 	Events int64
@@ -59,52 +63,26 @@ type Course struct {
 // Covers tells whether Settled and Linear hold for a fault of some length.
 func (c *Course) Covers(length float64) bool { return c.Horizon == 0 || length < c.Horizon }
 
-// Harm is downtime in seconds, with what was not seen of it. Two seconds in which half of the
-// requests fail count as one.
-type Harm struct {
-	Seconds float64
-	Lasting float64 // the part that came in Steady time
-	Doubt
-}
-
-// Include adds another run of the trial, or subtracts it.
-func (t *Harm) Include(other Harm, sign float64) {
-	if sign < 0 {
-		other.More, other.Less = other.Less, other.More
+// keep gives the response another ledger.
+func (r *Response) keep(l ledger.Ledger) {
+	r.Ledger, r.Yield, r.Undone.Harm = l, l.Sum(ledger.Yield), l.Sum(ledger.Work)
+	r.Rules = slices.Clone(r.Rules) // the points of a curve share a trial
+	for i := range r.Rules {
+		r.Rules[i].Harm = l.Sum(ledger.OfRule(i))
 	}
-	t.Seconds += float64(sign * other.Seconds)
-	t.Lasting += float64(sign * other.Lasting)
-	t.Add(other.Doubt)
 }
 
-// Times returns a multiple.
-func (t Harm) Times(factor float64) Harm {
-	t.Seconds, t.More, t.Less = float64(t.Seconds*factor), float64(t.More*factor), float64(t.Less*factor)
-	t.Lasting = float64(t.Lasting * factor)
-	return t
-}
+// Doubt charges the yield with a doubt about the trial as a whole.
+func (r *Response) Doubt(d ledger.Doubt) { r.keep(r.Ledger.With(ledger.Doubted(ledger.Yield, d))) }
 
-// Doubt is by how many seconds time that was not simulated may raise a harm, or lower it.
-type Doubt struct {
-	More, Less float64
-	Why        Cause // of the largest part
-	Wants      int64 // about how many events would have shown it
-}
-
-// Add adds another. The work that a negligible part wants does not keep the rest from being simulated.
-func (d *Doubt) Add(other Doubt) {
-	const negligible = 1e-4
-	own, added := d.More+d.Less, other.More+other.Less
-	if added > own {
-		d.Why = other.Why
+// Harms returns them by account.
+func (r *Response) Harms() []ledger.Harm {
+	all := []ledger.Harm{ledger.Yield: r.Yield, ledger.Work: r.Undone.Harm}
+	for i := range r.Rules {
+		all = append(all, r.Rules[i].Harm)
 	}
-	if own < negligible*added {
-		d.Wants = other.Wants
-	} else if added > negligible*own {
-		d.Wants = max(d.Wants, other.Wants)
-	}
-	d.More, d.Less = d.More+other.More, d.Less+other.Less
+	return all
 }
 
 // TooLarge tells whether the trial has reached a limit of runs, and so shows nothing.
-func (r *Response) TooLarge() bool { return r.Yield.Why == WhyTooLong }
+func (r *Response) TooLarge() bool { return r.Yield.Why == ledger.WhyTooLong }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
@@ -16,7 +15,6 @@ import (
 	"nines/experiments/internal/scenarios/traits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
-	"nines/sim/dist"
 )
 
 // Refusal is an error that says why a scenario has no number for a year.
@@ -151,8 +149,6 @@ func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
 	}
 	return r
 }
-
-func span(seconds float64) time.Duration { return time.Duration(dist.Saturate(seconds * 1e9)) }
 
 func (s *Stage) remark(some ...caveat.Caveat) { s.Caveats = s.Caveats.With(some...) }
 

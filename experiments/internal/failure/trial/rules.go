@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
@@ -17,7 +18,7 @@ type RuleEvidence struct {
 	judge.Evidence
 	Hidden Obstacle // if it is Unknown
 
-	Harm                // of a pooled rule: the cases that count against it
+	ledger.Harm         // of a pooled rule: the cases that count against it
 	Cases, Rate float64 // of a run without faults: all cases, and how many a second has
 	All, Length float64 // cases and seconds, with those of the gaps
 	Moving      bool    // time was skipped before its share had come to rest
@@ -63,13 +64,14 @@ func (w *watch) counting() measure.Window {
 }
 
 // addUp counts the cases against a pooled rule, in simulated time and in the gaps.
-func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r RuleEvidence) {
+func (w *watch) addUp(x experiments.Expectation, account ledger.Account, o *experiments.Observation) (r RuleEvidence) {
 	p, whole := w.stage.poolOf(x), w.counting()
 	from := whole.From
 	for _, thin := range append(slices.Clone(w.thinned), thinSpan{Window: measure.Window{From: whole.To}}) {
 		if to := min(thin.From, whole.To); to > from {
 			bad, cases := w.against(p, o, measure.Window{From: from, To: to})
-			r.Seconds, r.Cases = r.Seconds+bad, r.Cases+cases
+			r.Cases += cases
+			w.book(ledger.Charge{Account: account, For: to.Sub(from), Basis: ledger.Counted, Harm: ledger.Harm{Seconds: bad}})
 		}
 		from = max(from, thin.To)
 	}
@@ -87,31 +89,33 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		}
 		bad, cases := w.against(p, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
 		times := g.length / max(divisorMin, g.sample.To.Sub(g.sample.From).Seconds())
-		r.Seconds, all, length = r.Seconds+float64(bad*times), all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
-		r.Lasting += float64(oneIf(!g.thin) * bad * times)
-		if d := (Doubt{float64(oneIf(cut || g.harms) * (cases - bad) * times), float64(oneIf(g.heals) * bad * times), waitingWhy, moreWork * w.events()}); d.More+d.Less > 0 {
-			r.Doubt.Add(d)
+		all, length = all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
+		harm := ledger.Harm{Seconds: float64(bad * times), Lasting: float64(oneIf(!g.thin) * bad * times)}
+		more, less := float64(oneIf(cut || g.harms)*(cases-bad)*times), float64(oneIf(g.heals)*bad*times)
+		if more+less > 0 {
+			harm.Doubt = ledger.Doubt{More: more, Less: less, Why: ledger.WhyWaiting, Wants: ledger.MoreWork * w.events()}
 		}
+		w.bookGap(&g, account, harm)
 	}
 	// The real catching up is longer than the simulated one.
 	r.All, r.Length, r.Rate = all, length, all/length
-	r.Doubt.Add(Doubt{More: float64(w.probed * r.Rate), Why: WhyThin})
+	w.book(ledger.Doubted(account, ledger.Doubt{More: float64(w.probed * r.Rate), Why: ledger.WhyThin}))
 	longer := float64(oneIf(cut) * w.out.Undone.Behind * r.Rate)
 	if b := w.out.Backlog; b.Filled > 0 && !cut {
 		bad, _ := w.against(p, o, measure.Window{From: w.changed, To: min(whole.To, w.changed.Add(w.out.Tail))})
 		longer = min(bad, b.Drained*r.Rate) * b.Unfilled / b.Filled
 	}
 	if longer > 0 {
-		r.Doubt.Add(Doubt{More: longer, Why: WhyBacklog, Wants: moreWork * w.events()})
+		w.book(ledger.Doubted(account, ledger.Doubt{More: longer, Why: ledger.WhyBacklog, Wants: ledger.MoreWork * w.events()}))
 	}
-	w.doubtMovement(&r, x, o)
+	w.doubtMovement(&r, x, account, o)
 	return r
 }
 
 // rule judges a run by a rule.
-func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r RuleEvidence) {
+func (w *watch) rule(x experiments.Expectation, account ledger.Account, o *experiments.Observation) (r RuleEvidence) {
 	if w.stage.poolOf(x).Goal > 0 {
-		return w.addUp(x, o)
+		return w.addUp(x, account, o)
 	}
 	e := x.Expression
 	if w.unrestored && contract.IsLoss(e) {
@@ -135,7 +139,7 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r R
 	case unknown:
 		r.Hidden = TimerPending
 	case e.Unit() == experiments.Share && !e.Measure.Whole && !hasParts(e.Measure):
-		unknown = !q.Defined() && w.out.Yield.Seconds > 0 // its window is longer than the trial
+		unknown = !q.Defined() && w.harm().Seconds > 0 // its window is longer than the trial
 	}
 	if r.Evidence = judge.Examine(x, q); broken {
 		r.Evidence = judge.Evidence{Broken: 1}
@@ -154,7 +158,7 @@ func (w *watch) hides(g gap, x experiments.Expectation, o *experiments.Observati
 	}
 	sample := o.During(g.sample.From, g.sample.To)
 	seen := judge.Examine(x, e.Evaluate(sample))
-	quiet := !g.holds && w.out.Yield.More == 0 // the gap holds no work back, and none of the run is in doubt
+	quiet := !g.holds && w.harm().More == 0 // the gap holds no work back, and none of the run is in doubt
 	if e.Unit() == experiments.Average && e.Measure.Values != nil && quiet {
 		// A mean does not grow with the length of a steady state, unless the skip has cut waits short.
 		grows = g.fails && slices.ContainsFunc(e.Measure.Values(sample, e.Args), func(d time.Duration) bool { return d > w.stage.lag })

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/circles"
 	"nines/experiments/internal/scenarios/traits"
@@ -88,7 +90,7 @@ func (w *watch) awaitScaling() {
 	pending := func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) }
 	work := w.events() + w.waitWork()
 	if _, settled := w.settle(work, pending); !settled {
-		w.young = Doubt{Why: unsettledWhy, Wants: farMoreWork * work}
+		w.young = ledger.Doubt{Why: ledger.WhyUnsettled, Wants: ledger.FarMoreWork * work}
 	}
 }
 
@@ -115,7 +117,7 @@ func (w *watch) learnCost() {
 		return
 	}
 	w.thinly(gentle, 0, func() {
-		w.advance(span(2 * costRequests / gentle / max(w.offering, smoothRate)))
+		w.advance(steady.Span(2 * costRequests / gentle / max(w.offering, smoothRate)))
 		w.perRequest = make([]float64, len(w.world.Systems))
 		w.measureCost()
 	})

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
@@ -65,7 +67,7 @@ func (p *phase) sinceReaction() renewals {
 		return nil
 	}
 	from := p.steadySince()
-	return p.renewals(min(from, max(p.changed, p.quietFrom, p.expired(), p.thinTo)), from)
+	return p.renewals(min(from, max(p.changed, p.seen.QuietFrom, steady.Expired(p.outlook.Outlook, p.now()), p.thinTo)), from)
 }
 
 // dataWaitEnd returns the number of events at which a wait for the data ends that begins now.
@@ -100,7 +102,7 @@ func (w *watch) ageData(spec *Spec) {
 
 // awaitData goes on at the real load until stale reads have their lasting share, or for some work.
 func (p *phase) awaitData() {
-	for end := p.dataWaitEnd(); p.left > 0 && !p.acted(); p.look(p.stage.whole(max(p.step(), p.since/2))) {
+	for end := p.dataWaitEnd(); p.left > 0 && !p.acted(); p.look(p.stage.whole(max(p.step(), p.seen.Since/2))) {
 		all, done := p.sinceReaction(), renewal.complete
 		if len(p.inForce) == 0 {
 			// A few stale keys among many are seldom read, so a patient trial waits until all are renewed.
@@ -131,13 +133,13 @@ func (g *gap) hidesStaleReads(x experiments.Expectation) bool {
 }
 
 // doubtMovement adds to the evidence on a pooled rule what its share may do in time that was not simulated.
-func (w *watch) doubtMovement(e *RuleEvidence, x experiments.Expectation, o *experiments.Observation) {
+func (w *watch) doubtMovement(e *RuleEvidence, x experiments.Expectation, account ledger.Account, o *experiments.Observation) {
 	pool, stale := w.stage.poolOf(x), isOfStaleness(x.Expression)
 	if ofAnswers := pool.Fixed || x.Expression.Unit() != experiments.Share; ofAnswers && !stale {
 		return // the phases have waited for those
 	}
 	doubt := func(more, less float64) {
-		e.Doubt.Add(Doubt{More: float64(more), Less: float64(less), Why: movingShareWhy, Wants: moreWork * w.events()})
+		w.book(ledger.Doubted(account, ledger.Doubt{More: float64(more), Less: float64(less), Why: ledger.WhyMovingShare, Wants: ledger.MoreWork * w.events()}))
 	}
 	for _, g := range w.gaps {
 		bad, cases := w.against(pool, o, g.sample)
@@ -156,7 +158,7 @@ func (w *watch) doubtMovement(e *RuleEvidence, x experiments.Expectation, o *exp
 		}
 	}
 	if r, young := w.data.atStart[x.Text]; young {
-		doubt(min(1, r.unrenewed()+r.ageing/max(1, r.reads))*(e.All-e.Seconds), 0)
+		doubt(min(1, r.unrenewed()+r.ageing/max(1, r.reads))*(e.All-w.ledger.Sum(account).Seconds), 0)
 	}
 	if more := w.leftovers(x, e.Rate); more > 0 {
 		doubt(more, 0)
@@ -179,12 +181,12 @@ func (w *watch) leftovers(x experiments.Expectation, rate float64) float64 {
 // hasTrend tells whether a share differs between the halves of a window by more than chance.
 func (w *watch) hasTrend(p Pool, o *experiments.Observation, in measure.Window) bool {
 	const alike = 4 // cases in a row, such as the reads of one stale value
-	half := func(from, to sim.Time) window {
+	half := func(from, to sim.Time) steady.Window {
 		bad, cases := w.against(p, o, measure.Window{From: from, To: to})
 		independent := min(cases, w.stage.rate*to.Sub(from).Seconds()) / alike // cases may be microseconds
-		return window{offered: independent, bad: bad * independent / max(1, cases)}
+		return steady.Window{Offered: independent, Bad: bad * independent / max(1, cases)}
 	}
 	middle := in.From + (in.To-in.From)/2
 	first, second := half(in.From, middle), half(middle, in.To)
-	return first.worse(second) || second.worse(first)
+	return first.Worse(second) || second.Worse(first)
 }

@@ -5,68 +5,49 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/sim"
-	"nines/sim/dist"
 	"nines/workloads/measure"
 )
 
-// fastForwardSlices is how many samples stand for a wait at a thin load.
-const fastForwardSlices = 12
-
-// fastForward goes one slice of the way to an instant, if a thin load saves much. A window at the
-// full load stands for the slice. Its place is drawn, so it is right on average whatever changes.
-func (p *phase) fastForward(until sim.Time) bool {
-	lead := p.stage.lag + max(p.step(), p.leadIn)
-	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/fastForwardSlices)
-	tooShort := length < thinWindowsMin*(lead+p.step()) || p.now() < p.changed.Add(lead)
-	if tooShort || p.wantsRealLoad() || p.saturated() || p.needsFullLoad(until) {
-		return false
-	}
-	// Heartbeats go on, so even a thin load has its cost.
-	length = min(length, max(thinWindowsMin*(lead+p.step()), span(float64(p.waitWork())/stridesPerWait/p.stage.idle)))
-	p.slice(length, lead)
-	p.since, p.lastBad, p.shrank, p.readings = 0, 0, 0, nil
+// fastForward goes one slice of the way to an instant.
+func (p *phase) fastForward(length time.Duration, until sim.Time) {
+	in := p.setting()
+	p.slice(length)
+	p.seen.NoteBreak()
 	p.read()
-	p.queued = ""
-	if p.left < (thinWindowsMin+1)*(lead+p.step()) || until.Sub(p.now()) < thinWindowsMin*(lead+p.step()) {
-		p.look(lead) // what comes next is watched at the full load
+	p.seen.Backlogs.Queued = ""
+	if p.left < in.SliceMin()+in.Lead()+in.Step || until.Sub(p.now()) < in.SliceMin() {
+		p.look(in.Lead()) // what comes next is watched at the real load
 	}
-	return true
 }
 
 // slice lets time go by at a thin load, but for one window. It returns the share that failed.
-func (p *phase) slice(length, lead time.Duration) float64 {
+func (p *phase) slice(length time.Duration) float64 {
+	lead, at := p.setting().Lead(), p.place()
 	thin := length - lead - p.step()
 	first := p.part(thin)
 	p.thin(first)
 	p.run(lead)
 	seen := p.run(p.step())
-	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}, length: thin.Seconds(), thin: true})
+	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}, place: at, length: thin.Seconds(), thin: true})
 	p.thin(thin - first)
-	p.assume(seen.share(), thin)
+	p.assume(at, ledger.Sampled, seen.Share(), thin)
 	p.out.Thinned += p.worth(thin)
-	p.out.Resolution = max(p.out.Resolution, p.worth(thin)/max(1, seen.offered))
-	p.latest, p.strode, p.paused = seen, true, false
+	p.out.Resolution = max(p.out.Resolution, p.worth(thin)/max(1, seen.Offered))
+	p.seen.Latest, p.strode, p.seen.Strides.Paused = seen, true, false
 	p.spend(length)
-	if p.grows != nil {
+	if p.seen.Backlogs.Grows != nil {
 		p.out.Backlog.Unfilled += thin.Seconds()
 	}
-	return seen.share()
+	return seen.Share()
 }
 
 // finish skips the rest of the phase. It measures the share that fails anew, because the windows
 // before were chosen for looking steady. If that shows a leak or a cycle, the phase is not over.
 func (p *phase) finish() (quiet, over bool) {
-	failing := p.fails(p.latest) && !p.inUsualWaves()
-	if p.last() {
-		if p.hidesFailedWrites() || failing && p.since-p.shrank >= p.collapseAfter() {
-			p.noteNoRecovery()
-		} else if failing {
-			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()
-		}
-		p.awaitWork()
-		return !failing, true
-	}
+	failing := p.fails(p.seen.Latest) && !steady.InUsualWaves(p.view())
 	before := p.beforeSample()
 	share := p.sample()
 	risk, changed := p.watchChance(before)
@@ -74,33 +55,34 @@ func (p *phase) finish() (quiet, over bool) {
 		return false, false
 	}
 	p.awaitData()
-	if system, _ := p.fills(); system != "" {
+	if _, fills := steady.Filling(p.view()); fills {
 		return false, false
 	}
+	full := steady.FullAt(p.view())
 	p.keepInStep()
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
 	if p.left > 0 && !p.acted() {
-		p.noteSettled()
+		p.noteSettled(full)
 		skipped = p.skip(share)
 		p.leave(g, skipped)
 		// The simulated time counts too, because one trial may have been lucky in it.
-		p.out.Yield.Add(Doubt{More: float64(min(risk, 1-share) * p.worth(p.since+skipped)), Why: WhyErratic, Wants: p.stage.workOf(skipped)})
+		p.doubt(ledger.Doubt{More: float64(min(risk, 1-share) * p.worth(p.seen.Since+skipped)), Why: ledger.WhyErratic, Wants: p.stage.workOf(skipped)})
 	}
 	p.pile(skipped)
 	return !failing && p.catch.peaks == nil && !g.holds, true
 }
 
-// noteSettled notes that a fault is skipped in a state that lasts, or lasts until something runs out.
-func (p *phase) noteSettled() {
+// noteSettled notes that a fault is skipped in a state that lasts: until a level is full, or something runs out.
+func (p *phase) noteSettled(until sim.Time) {
 	if len(p.inForce) == 0 {
 		return
 	}
-	until := p.full
 	if p.outlook.ExpiresTo > p.now() {
 		until = min(until, p.outlook.ExpiresFrom)
 	}
-	if p.out.Settled = true; until != sim.Never {
+	p.out.Settled = true
+	if until != sim.Never {
 		horizon := max(time.Nanosecond, until.Sub(p.changed)).Seconds()
 		p.out.Horizon = min(cmp.Or(p.out.Horizon, horizon), horizon)
 	}
@@ -108,21 +90,21 @@ func (p *phase) noteSettled() {
 
 // sample returns the share of the requests that fail in a steady state.
 func (p *phase) sample() float64 {
-	length, lead := p.stage.whole(max(p.step(), min(p.since/lookPart, span(sampleRequests/p.stage.rate)))), p.stage.lag+max(p.step(), p.leadIn)
+	length, in := p.stage.whole(max(p.step(), min(p.seen.Since/steady.LookPart, steady.Span(sampleRequests/p.stage.rate)))), p.setting()
 	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
-		cycle = cyclesWatched*cycle + p.part(cycle)
-		fits := cycle/fastForwardSlices >= thinWindowsMin*(lead+p.step()) && cycle+lead < p.left
+		cycle = steady.CyclesWatched*cycle + p.part(cycle)
+		fits := cycle/steady.Slices >= in.SliceMin() && cycle+in.Lead() < p.left
 		onlyAnswers := p.stage.followed == nil && !p.stage.watchesStaleness()
-		if fits && onlyAnswers && !p.saturated() {
+		if fits && onlyAnswers && !p.view().Saturated() {
 			var share float64
-			for range fastForwardSlices {
-				share += p.slice(cycle/fastForwardSlices, lead) / fastForwardSlices
-				p.out.Sampled += p.latest.offered
+			for range steady.Slices {
+				share += p.slice(cycle/steady.Slices) / steady.Slices
+				p.out.Sampled += p.seen.Latest.Offered
 			}
-			p.look(lead)
+			p.look(in.Lead())
 			return share
 		}
-		length = max(length, min(cycle, span(float64(p.allowance(reason{}))/p.stage.busy)))
+		length = max(length, min(cycle, steady.Span(float64(p.allowance())/p.stage.busy)))
 	}
 	utilisation := slices.Max(p.utilisations())
 	p.usage = p.mark()
@@ -133,10 +115,10 @@ func (p *phase) sample() float64 {
 			p.out.Busier = p.out.Busier || isBusier(all[i], healthy*p.offering/p.stage.peakRate)
 		}
 		utilisation = slices.Max(all)
-		p.out.Sampled += p.latest.offered / correlation(utilisation, NearCapacity)
+		p.out.Sampled += p.seen.Latest.Offered / correlation(utilisation, steady.NearCapacity)
 		p.out.Utilisation = max(p.out.Utilisation, utilisation)
 	}
-	return p.latest.share()
+	return p.seen.Latest.Share()
 }
 
 // sampleRequests bound a share that was not seen by 0.3%.
@@ -147,15 +129,15 @@ func (p *phase) sampleLength(utilisation float64) time.Duration {
 	const deadlines = 2 // fill whatever requests hold while they wait
 	s := p.stage
 	secondary := p.brief || p.cancels || p.repairs
-	shareKnown := len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1
+	shareKnown := len(p.inForce) == 0 && !p.out.flawed || p.seen.Latest.Share() == 1
 	if secondary || shareKnown {
 		return 0
 	}
-	work := max(p.effort.Sample, min(s.workOf(span(sampleRequests/s.rate)), s.shortTrial()/2))
-	if utilisation > NearCapacity {
+	work := max(p.effort.Sample, min(s.workOf(steady.Span(sampleRequests/s.rate)), s.shortTrial()/2))
+	if utilisation > steady.NearCapacity {
 		work = max(work, s.shortTrial())
 	}
-	return min(max(deadlines*s.lag, span(float64(min(work, (p.most-p.events())/extraPart))/s.busy)), p.left/2)
+	return min(max(deadlines*s.lag, steady.Span(float64(min(work, (p.most-p.events())/extraPart))/s.busy)), p.left/2)
 }
 
 // correlation returns how many requests in a row tell as much as one. A queue forgets its past
@@ -173,95 +155,39 @@ func correlation(utilisation, from float64) float64 {
 // into its wait as it really is. Otherwise all trials may end at the same place of the cycle.
 func (p *phase) keepInStep() {
 	o := &p.outlook
-	failsInCycles := o.Cycle > 0 && !o.Metered && p.fails(p.latest)
+	failsInCycles := o.Cycle > 0 && !o.Metered && p.fails(p.seen.Latest)
 	if failsInCycles && !p.acted() && !p.needsAlerts() {
-		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(cycleAllowances*p.allowance(reason{}), (p.most-p.events())/extraPart) {
-			sample := p.latest // a part of a cycle does not stand for the rest
+		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(cycleAllowances*p.allowance(), (p.most-p.events())/extraPart) {
+			sample := p.seen.Latest // a part of a cycle does not stand for the rest
 			p.look(odd)
-			p.latest = sample
+			p.seen.Latest = sample
 		}
 	}
 }
 
 // pile notes the backlogs that grow at the end of the phase, of which so much time is skipped.
 func (p *phase) pile(skipped time.Duration) {
-	if p.sure && !p.last() {
-		p.out.Backlog.Filled, p.out.Backlog.Unfilled = p.out.Backlog.Filled+p.seconds, p.out.Backlog.Unfilled+skipped.Seconds()
-		p.catch.expect(p.grows, sizes(p.readings[len(p.readings)-1].outlooks))
+	if p.seen.Backlogs.Sure && !p.last() {
+		p.out.Backlog.Filled, p.out.Backlog.Unfilled = p.out.Backlog.Filled+p.seen.Backlogs.Seconds, p.out.Backlog.Unfilled+skipped.Seconds()
+		p.catch.expect(p.seen.Backlogs.Grows, steady.Sizes(p.outlook.Outlooks))
 	}
-}
-
-// wants returns about how many events would have shown the end of a wait.
-func (p *phase) wants(r reason) int64 {
-	spent := p.events() - p.from
-	switch {
-	case r.until > 0:
-		return spent + dist.Saturate(float64(p.stage.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
-	case p.last():
-		return farMoreWork * spent
-	}
-	// If the whole fault is within two repetitions, the first of these would be in vain.
-	whole := spent + p.stage.workOf(p.left)
-	if p.stage.blind() || p.effort.Load >= Throughout || whole < farMoreWork*farMoreWork*spent {
-		return whole
-	}
-	return farMoreWork * spent
 }
 
 // giveUp skips the rest of the phase although something can still change. That time is unknown.
-func (p *phase) giveUp(r reason) {
-	const (
-		collapseMin = time.Minute // without progress; less may be the wait for a retry
-		slowHealing = 10          // times the time so far is allowed for a recovery that is under way, and may slow down
-	)
-	share, unknown := p.latest.share(), p.left
-	d := Doubt{Why: r.why}
-	if p.out.Unawaited = p.out.Unawaited || p.expires(); p.last() {
-		defer p.awaitWork()
-	}
-	switch {
-	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2, p.longestCycle), p.last() && p.hidesFailedWrites():
-		p.noteNoRecovery()
+func (p *phase) giveUp(v *steady.View, step steady.Step) {
+	at, rest := p.place(), step.Rest
+	if p.last() {
+		p.unrestored = rest.Restoring && p.stage.restores()
+		p.bookAt(at, steady.Bound(v, step, 0))
+		p.awaitWork()
 		return
-	case p.last() && p.mayLeavePoolStale():
-		unknown, share = span(seconds), 0
-	case p.last() && p.catch.draining: // endCatchUp estimates the rest
-		return
-	case p.last() && r.until > 0:
-		unknown, share, p.unrestored = r.until.Sub(p.now()), 0, p.stage.restores() && p.fails(p.latest)
-	case p.last() && p.fails(p.latest) && (p.shrank > p.since/2 || p.outlook.Cold > 0):
-		unknown, share = max(p.stage.Rescue, slowHealing*p.since), 0
-	case p.last() && p.fails(p.latest):
-		unknown, share = span(seconds), 0
-	case p.last():
-		unknown, share = p.stage.Rescue, 0
-	case r.safe > 0:
-		unknown = max(0, p.left-r.safe)
-	case r.until > 0 && !r.heals && p.outlook.ExpiresFrom > p.now():
-		unknown = max(0, p.now().Add(p.left).Sub(p.outlook.ExpiresFrom))
 	}
-	// Only the first reason is named, and others may hold too.
-	r.heals = r.heals || p.outlook.Until > p.now()
-	harms := r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != ""
-	d.Wants = p.wants(r)
-	counted := unknown
-	if unpaged := p.duty().Waiting > 0; !p.last() {
-		g := p.nextGap(0)
-		g.harms, g.heals = g.harms && !harms, g.heals || r.heals // the doubt about the answers counts, too
-		counted = p.skip(share)
-		p.leave(g, counted)
-		p.pile(counted)
-		if unpaged { // the operator may have come later, or never
-			d.More = float64(share * p.worth(p.left))
-		} else {
-			unknown = min(unknown, counted)
-		}
-	}
-	if harms { // later phases begin in a state that is not the real one
-		d.More += float64((1-share)*p.worth(unknown)) + p.worth(p.later)
-	}
-	if r.heals {
-		d.Less = float64(share * p.worth(min(unknown, counted)))
-	}
-	p.out.Yield.Doubt.Add(d)
+	p.out.Unawaited = p.out.Unawaited || steady.Expires(v)
+	g := p.nextGap(0)
+	g.harms = g.harms && !rest.Harms // the doubt about the answers counts for their work, too
+	g.heals = g.heals || rest.Heals
+	skipped := p.skip(rest.Share)
+	p.leave(g, skipped)
+	p.pile(skipped)
+	p.bookAt(at, steady.Bound(v, step, skipped))
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/hazard"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim/dist"
@@ -41,7 +43,8 @@ type Stage struct {
 	Risks   []*modes.Risk
 	Caveats caveat.List
 
-	staged *experiments.Scenario // without the risks, and with loads that never end
+	staged  *experiments.Scenario // without the risks, and with loads that never end
+	systems []string              // their names
 
 	demands []demand            // one for each load
 	surges  []experiments.Fault // that are risks
@@ -60,7 +63,7 @@ type Stage struct {
 	leadership
 	faultFree
 	layouts   []modes.Layout // of the pods on shared nodes, at random instants
-	orphaned  float64        // bounds the share of the time in which orphans fill some server
+	bounds    hazard.Bounds  // of the hazards, at its rates
 	allowance int64          // events that any wait may take
 	surveyed  caveat.List    // those of the Caveats that the survey has found
 }
@@ -102,9 +105,7 @@ func (s *Stage) Adopt(other *Stage) {
 
 func (s *Stage) completeRisks() {
 	s.findLayouts()
-	for _, room := range s.rooms {
-		s.orphaned = min(1, s.orphaned+s.chanceOfOrphans(room))
-	}
+	s.bounds = s.hazards.Under(hazard.Rates{Scenario: s.Scenario, Risks: s.Risks})
 	for _, r := range s.Risks {
 		r.Memory = (s.reacts + s.leadIn + s.lag + s.shortest).Seconds()
 		if r.Planned() {
@@ -138,7 +139,7 @@ func (s *Stage) Learn(t *Trial) {
 	if len(t.Incidents) == 0 {
 		breaksRule := slices.ContainsFunc(t.Rules, func(r RuleEvidence) bool { return r.Seconds > 0 })
 		s.fallible = s.fallible || t.Yield.Seconds > 0 || t.Lost > 0 || t.Undone.Seconds > 0 || breaksRule
-		s.overloaded = s.overloaded || t.Yield.Seconds > seconds/2 || t.Yield.Why == calmPileUpWhy
+		s.overloaded = s.overloaded || t.Yield.Seconds > seconds/2 || t.Yield.Why == ledger.WhyCalmPileUp
 		s.shareAt[t.Leaders] = max(s.shareAt[t.Leaders], t.Yield.Seconds/seconds)
 		return
 	}
@@ -171,11 +172,8 @@ type Facts struct {
 // Facts returns them.
 func (s *Stage) Facts() Facts {
 	f := Facts{
-		Daily: s.day > 0, WholeDays: s.lags, LonePods: s.lonePods, PeakShare: s.normal.share(), Sites: s.sites, SitesMatter: s.distant,
-		Follows: s.followed != nil, KeepsData: s.losses != nil,
-	}
-	for _, p := range s.staged.Systems {
-		f.Systems = append(f.Systems, p.Name)
+		Daily: s.day > 0, WholeDays: s.lags, LonePods: s.lonePods, PeakShare: s.normal.Share(), Sites: s.sites, SitesMatter: s.distant,
+		Follows: s.followed != nil, KeepsData: s.losses != nil, Systems: s.systems,
 	}
 	for _, x := range s.Rules {
 		p := s.poolOf(x)

@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
 )
 
 // stress brings about the worst state of a trial's incidents, measures it, and may provoke it.
 func (s *Stage) stress(t *Trial) (err error) {
 	w, spec := s.newWatch(t.Replication, t.Effort, s.trialMax()), t.Spec
-	spec.Hour, w.stress, w.lasts = atPeak, t.Stress, span(t.Length)
+	spec.Hour, w.stress, w.lasts = atPeak, t.Stress, steady.Span(t.Length)
 	w.begin(&spec)
 	changes := t.changes()
 	w.aim(t, changes)
@@ -20,7 +21,7 @@ func (s *Stage) stress(t *Trial) (err error) {
 		if i+1 < len(onsets) {
 			p.left, p.cancels = onsets[i+1].at-c.at, true
 		}
-		w.out.Steady, w.out.Yield, w.gaps = 0, Harm{}, nil
+		w.out.Steady, w.ledger, w.gaps = 0, nil, nil
 		w.pace(1)
 		p.pass()
 	}

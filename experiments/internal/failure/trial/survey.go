@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/hazard"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
@@ -15,16 +17,15 @@ import (
 
 // faultFree is what a study knows of the system without a fault.
 type faultFree struct {
-	normal     window  // how requests go at the peak of the load
-	levels     []int64 // a backlog up to this is normal; one for each of World.Outlooks
-	unsettled  bool    // the warm-up ended while a limit or an autoscaler could still act
-	fallible   bool    // requests fail, or data is lost
-	overloaded bool    // most do in the long run, or may
-	queues     bool    // requests wait for their turn
-	leaks      bool    // requests can hold something beyond their deadline
-	skewed     bool    // lasting connections may overload a machine
-	lags       bool    // an autoscaler follows a curve
-	rescales   bool    // and may leave fewer pods than a world begins with
+	normal     steady.Window // how requests go at the peak of the load
+	levels     []int64       // a backlog up to this is normal; one for each of World.Outlooks
+	unsettled  bool          // the warm-up ended while a limit or an autoscaler could still act
+	fallible   bool          // requests fail, or data is lost
+	overloaded bool          // most do in the long run, or may
+	queues     bool          // requests wait for their turn
+	leaks      bool          // requests can hold something beyond their deadline
+	lags       bool          // an autoscaler follows a curve
+	rescales   bool          // and may leave fewer pods than a world begins with
 
 	scalers      []int              // the systems whose autoscalers are told of a thin load
 	perRequest   []float64          // their work for one, by system; nil if that may depend on the hour
@@ -32,12 +33,8 @@ type faultFree struct {
 	utilisations []float64          // by system
 	bySystem     map[string]float64 // the same, by name
 
-	lonePods     []string      // see Facts
-	unrebalanced []string      // systems with lasting connections
-	lifetime     time.Duration // of these, at most
-	rooms        []room
-	unguarded    []unguarded        // on average
-	quickReturns map[string]float64 // by risk
+	lonePods []string // see Facts
+	hazards  hazard.Survey
 
 	routines []routine // by load
 	wasted   float64   // the largest share of a load's work that comes to harm
@@ -64,7 +61,7 @@ func (s *Stage) measureCosts() error {
 		enough  = 30_000 // events for a rough rate, and a small part of WorkMin
 		windows = 4      // end the measuring where events are few
 	)
-	w := s.newWatch(0, Effort{}, WaitMax)
+	w := s.newWatch(0, steady.Effort{}, steady.WaitMax)
 	w.hour = atPeak
 	for d := time.Millisecond; w.events() < enough && w.now().Add(d) < sim.Time(s.opening) && w.err == nil; d += d / 2 {
 		w.advance(d)
@@ -95,7 +92,7 @@ func (s *Stage) measureCosts() error {
 	s.idle = rate()
 	w.pace(1)
 	rate() // the first requests are still under way
-	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(turnsOfAll*w.turn(), span(watchedMax/s.rate))
+	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(steady.TurnsOfAll*w.turn(), steady.Span(steady.WatchedMax/s.rate))
 	s.idle += float64((s.busy - s.idle) * s.thinness())
 	outlook := w.prospect(w.now())
 	s.reacts, s.inStep = max(outlook.Until.Sub(w.now()), s.Watch), max(outlook.InStep, s.beat)
@@ -124,9 +121,9 @@ func (s *Stage) watchNormal() error {
 		rampWindows = 10  // of requests in each step at most, because each trial pays for the ramp again
 	)
 	plain, err := s.warmOnce(0)
-	if err == nil && plain.leadIn > 0 && plain.normal.share() > suspect {
+	if err == nil && plain.leadIn > 0 && plain.normal.Share() > suspect {
 		var gentle faultFree
-		if gentle, err = s.warmOnce(min(plain.warmUp, rampWindows*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
+		if gentle, err = s.warmOnce(min(plain.warmUp, rampWindows*s.shortest)); gentle.normal.Share() < plain.normal.Share()/2 {
 			plain = gentle
 			s.remark(caveat.New(caveat.ColdStart, nil))
 		}
@@ -144,57 +141,57 @@ const (
 )
 
 func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
-	w, n := s.newWatch(0, Effort{}, s.trialMax()), s.faultFree
+	w, n := s.newWatch(0, steady.Effort{}, s.trialMax()), s.faultFree
 	w.hour, n.ramp = atPeak, ramp
 	w.open()
 	n.unsettled, n.shareAt = !w.scaleToLoad(), make(map[string]float64)
 	w.changed = w.now()
 	w.rampUp(ramp)
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
-	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(warmUpTurns*w.turn(), span(warmUpRequests/s.rate)))
+	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(warmUpTurns*w.turn(), steady.Span(warmUpRequests/s.rate)))
 	filling := false
 	if w.prospect(w.changed).Metered {
 		least = max(least, s.Watch)
 	}
 	for p.look(s.lag); w.err == nil; {
-		p.look(s.whole(max(s.shortest, p.since/lookPart)))
+		p.look(s.whole(max(s.shortest, p.seen.Since/steady.LookPart)))
 		o := &p.outlook
 		if filling {
-			n.leadIn = p.since
+			n.leadIn = p.seen.Since
 		}
 		filling = o.Cold > 0 || o.Counting && o.InStep > 0
 		// Only a system that fails by itself has anything to react to.
-		settled := p.latest.like(p.before) && o.Pending(judge.Counting, judge.Warming).Cause == judge.Settled && (p.all.bad == 0 || p.since >= s.reacts)
-		if p.since >= least && (settled || w.events()-p.from > s.warmUpWork(o)) {
+		settled := p.seen.Latest.Like(p.seen.Before) && o.Pending(judge.Counting, judge.Warming).Cause == judge.Settled && (p.seen.All.Bad == 0 || p.seen.Since >= s.reacts)
+		if p.seen.Since >= least && (settled || w.events()-p.from > s.warmUpWork(o)) {
 			if filling {
-				n.leadIn = p.since
+				n.leadIn = p.seen.Since
 			}
 			break
 		}
 	}
 	// The last window has shown that the one before it was normal already.
-	n.warmUp, n.cold = max(least, p.readings[max(0, len(p.readings)-2)].at, n.leadIn), p.outlook.Cold
+	n.warmUp, n.cold = max(least, p.seen.Backlogs.PreviousAt(), n.leadIn), p.outlook.Cold
 	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
 		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
 		began := w.now()
 		_, settled := w.settle(s.Work/scalingPart, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
 		if n.unsettled = !settled; settled {
-			n.warmUp = p.since + w.now().Sub(began)
+			n.warmUp = p.seen.Since + w.now().Sub(began)
 		}
 	}
 	const looks = 20 // at the backlogs, so that a further one is seldom the largest
-	busy, unguarded, since := w.busyTimes(), unguardedIn(w.world, s.lag), w.now()
+	watching := hazard.Watch(w.world, s.lag)
 	w.restartGauges()
 	n.levels = make([]int64, len(w.world.Systems)+1)
 	for range looks {
-		n.normal = n.normal.plus(w.run(s.whole(s.baseline()) / looks))
+		n.normal = n.normal.Plus(w.run(s.whole(s.baseline()) / looks))
 		outlooks := w.world.Outlooks(w.changed)
-		for i, size := range sizes(outlooks) {
+		for i, size := range steady.Sizes(outlooks) {
 			n.queues = n.queues || outlooks[i].Waiting > 0
 			n.levels[i] = max(n.levels[i], levelMargin*size+1)
 		}
 	}
-	n.fallible, n.skewed = n.normal.bad > 0, w.skews(busy, since)
+	n.fallible = n.normal.Bad > 0
 	n.leaks = slices.ContainsFunc(w.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
 	n.utilisations, n.peakRate = w.utilisations(), w.offering
 	n.bySystem = make(map[string]float64)
@@ -205,8 +202,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		w.assumeWork()
 		n.perRequest = w.perRequest
 	}
-	n.unrebalanced, n.lifetime, n.rooms = w.world.Bound(lasts), longestLifetime(w.world), roomsIn(w.world, s.Scenario.Faults)
-	n.unguarded, n.quickReturns = w.meanUnguarded(unguarded, since), w.quickReturns()
+	n.hazards = watching.End(s.Scenario.Faults, n.bySystem)
 	p.learnRoutines(&n)
 	o, err := w.close()
 	s.Did(o.Events)

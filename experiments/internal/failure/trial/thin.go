@@ -3,6 +3,8 @@ package trial
 import (
 	"time"
 
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/sim"
 	"nines/workloads/measure"
@@ -11,6 +13,7 @@ import (
 // thinSpan is time that went by at a thin load.
 type thinSpan struct {
 	measure.Window
+	place  place
 	weight float64 // the bad seconds for which a failed request stands; 0: its requests do not count
 }
 
@@ -36,7 +39,7 @@ func (s *Stage) thinness() float64 { return min(thinMax, idleRate/s.rate) }
 
 // thinly runs something at a share of the load.
 func (w *watch) thinly(factor, weight float64, run func()) {
-	w.thinned = append(w.thinned, thinSpan{measure.Window{From: w.now(), To: sim.Never}, weight})
+	w.thinned = append(w.thinned, thinSpan{measure.Window{From: w.now(), To: sim.Never}, w.place(), weight})
 	w.pace(factor)
 	run()
 	w.pace(1)
@@ -65,17 +68,17 @@ func (p *phase) probe(d time.Duration, disturbed func() bool) (quiet bool) {
 		looksMax  = 4000
 		promptly  = 50 * time.Millisecond
 	)
-	began, quiet := p.now(), true
+	began, at, quiet := p.now(), p.place(), true
 	factor := min(thinMax, max(idleRate, min(probeRate, probesMax/max(1, d.Seconds())))/p.stage.rate)
 	weight := 1 / (factor * p.stage.rate)
 	p.thinly(factor, weight, func() {
 		for end := began.Add(d); quiet && p.now() < end && p.err == nil; quiet = !disturbed() {
 			p.advance(min(max(promptly, d/looksMax), end.Sub(p.now())))
-			p.all = p.all.plus(p.collect())
+			p.seen.All = p.seen.All.Plus(p.collect())
 		}
 	})
 	d = p.now().Sub(began)
-	p.assume(0, d)
+	p.assume(at, ledger.Probed, 0, d)
 	p.spend(d)
 	p.out.Thinned, p.out.Resolution = p.out.Thinned+p.worth(d), max(p.out.Resolution, weight)
 	return quiet
@@ -85,15 +88,17 @@ func (w *watch) countProbe(thin *thinSpan, succeeded bool) {
 	if thin.weight == 0 {
 		return
 	}
-	if w.probes.offered++; !succeeded {
-		w.probes.bad++
-		w.probed, w.out.Yield.Seconds = w.probed+thin.weight, w.out.Yield.Seconds+thin.weight
+	w.probes.Offered++
+	if !succeeded {
+		w.probes.Bad++
+		w.probed += thin.weight
+		w.bookAt(thin.place, ledger.Charge{Basis: ledger.Probed, Harm: ledger.Harm{Seconds: thin.weight}})
 	}
 }
 
 // awaitThinly lets the timers of a Thin trial run out. Probes give an estimate of that time, but no bound.
 func (p *phase) awaitThinly() {
-	if p.effort.Load != Thin || p.operator != nil || p.stage.silent != "" {
+	if p.effort.Load != steady.Thin || p.operator != nil || p.stage.silent != "" {
 		return
 	}
 	if p.repairs && p.catch.peaks != nil { // only the real load shows how fast a backlog is worked off
@@ -103,26 +108,28 @@ func (p *phase) awaitThinly() {
 			return
 		}
 	}
-	thinned, probed := p.out.Thinned, p.probed
+	at, thinned, probed := p.place(), p.out.Thinned, p.probed
 	for p.left > 0 && p.err == nil && p.events()-p.from < p.stage.timerWork()/2 {
 		if !p.probeTimers() {
 			break
 		}
 	}
-	if thinned, probed = p.out.Thinned-thinned, p.probed-probed; !p.cancels && p.stress == nil {
-		p.out.Yield.Add(Doubt{More: max(0, thinned-probed), Less: probed, Why: WhyThin})
+	thinned, probed = p.out.Thinned-thinned, p.probed-probed
+	if !p.cancels && p.stress == nil {
+		unknown := ledger.Doubt{More: max(0, thinned-probed), Less: probed, Why: ledger.WhyThin}
+		p.bookAt(at, ledger.Charge{For: p.elapsed() - at.elapsed, Basis: ledger.Unknown, Harm: ledger.Harm{Doubt: unknown}})
 	}
 	p.from = p.events()
 }
 
 // probeTimers goes a part of the way to the end of the timers, and tells whether any was running.
 func (p *phase) probeTimers() bool {
-	o, failed := p.prospect(p.changed), p.probes.bad
+	o, failed := p.prospect(p.changed), p.probes.Bad
 	if o.Until <= p.now() {
 		return false
 	}
 	p.probe(min(p.left, max(p.stage.lag+p.step(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
-	if o.Short && p.probes.bad == failed {
+	if o.Short && p.probes.Bad == failed {
 		p.provokeWhileShort()
 	}
 	return true

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"nines/experiments/decode"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/systems"
 	"nines/sim/tier"
@@ -60,7 +61,7 @@ systems: {web: {kind: service, machines: 3, cores: 1, service: 9ms, deploy: {sta
 load: {users: {calls: web, open: 100/s}}
 faults: {wear: {crash: each(web), mtbf: 30d, repair: 1h}}`)
 	strided := must(stage.Run(spec))
-	spec.Load, spec.Patience = trial.Transients, trial.WaitMax
+	spec.Load, spec.Patience = steady.Transients, steady.WaitMax
 	real := must(stage.Run(spec))
 	if math.Abs(strided.Yield.Seconds-real.Yield.Seconds) > 0.1 || strided.Yield.More > 0 || math.Abs(strided.Utilisation-real.Utilisation) > 0.05 || 2*strided.Events > real.Events {
 		t.Errorf("in strides %+v\nat the real load %+v", strided.Response, real.Response)
@@ -100,7 +101,7 @@ func TestProvocation(t *testing.T) {
 systems: {web: {kind: service, machines: 2, cores: 1, service: exponential(20ms), check: {interval: 2s, probe: connect}, queue: 200}}
 load: {users: {calls: web, rate: 22/s, deadline: 2s, timeout: 350ms, retry: {times: 2, backoff: none}}}
 faults: {wear: {crash: each(web), mtbf: 90d, repair: 2h}}`, c.setting)
-		spec.Load, spec.Stress = trial.Thin, &trial.Stress{Provoke: true}
+		spec.Load, spec.Stress = steady.Thin, &trial.Stress{Provoke: true}
 		healthy, degraded := must(stage.Run(trial.Spec{Stress: spec.Stress})).Provocation, must(stage.Run(spec)).Provocation
 		if healthy.Outcome != c.healthy || degraded.Outcome != c.degraded {
 			t.Errorf("%+v: healthy %+v, degraded %+v", c, healthy, degraded)

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/workloads/measure"
@@ -11,22 +12,31 @@ import (
 
 // Undone is the work that a run has answered in time and not fulfilled, in bad seconds.
 type Undone struct {
-	Harm
+	ledger.Harm
 	Declined      float64 // the share of the requests, in a run without faults
 	Piled, Behind float64 // bad seconds that waited in skipped time; seconds of their catching up
 	Ripens        float64 // the age at which work that waits comes to harm, if any has piled up
 }
 
-// charge adds some requests, of which there may be from low to high.
-func (w *watch) charge(low, requests, high float64, why Cause) {
-	wants := moreWork * w.events()
-	neverHeals := why == stillUndoneWhy && slices.ContainsFunc(w.rests, func(r rest) bool { return r.stuck })
-	if why == WhyDeclined || neverHeals {
-		wants = Never
+// workHarm returns the harm of some requests, of which there may be from low to high.
+func (w *watch) workHarm(low, requests, high float64, why ledger.Cause) ledger.Harm {
+	h := ledger.Harm{Seconds: requests / w.stage.rate}
+	if high <= low {
+		return h
 	}
-	if w.out.Undone.Seconds += requests / w.stage.rate; high > low {
-		w.out.Undone.Add(Doubt{More: max(0, high-requests) / w.stage.rate, Less: max(0, requests-low) / w.stage.rate, Why: why, Wants: wants})
+	h.Doubt = ledger.Doubt{More: max(0, high-requests) / w.stage.rate, Less: max(0, requests-low) / w.stage.rate, Why: why, Wants: ledger.MoreWork * w.events()}
+	neverHeals := why == ledger.WhyStillUndone && slices.ContainsFunc(w.rests, func(r rest) bool { return r.stuck })
+	if why == ledger.WhyDeclined || neverHeals {
+		h.Wants = ledger.Never
 	}
+	return h
+}
+
+// charge adds some requests that a model has computed, of which there may be from low to high.
+func (w *watch) charge(low, requests, high float64, why ledger.Cause) {
+	h := w.workHarm(low, requests, high, why)
+	h.Why = why
+	w.book(ledger.Charge{Account: ledger.Work, Basis: ledger.Computed, Harm: h})
 }
 
 func within(w measure.Window, t sim.Time) bool { return w.From <= t && t < w.To }
@@ -42,7 +52,7 @@ func (w *watch) chargeRun(load int) {
 		}
 	}
 	slices.Sort(c.ended)
-	w.chargeRest(load, harmed, waiting)
+	w.book(ledger.Charge{Account: ledger.Work, Basis: ledger.Counted, Harm: w.harmAtRest(load, harmed, waiting)})
 	var largest *gap
 	for i := range w.gaps {
 		g := &w.gaps[i]
@@ -55,17 +65,17 @@ func (w *watch) chargeRun(load int) {
 	if largest != nil {
 		w.chargeFluid(load, largest, c)
 	} else if left := c.size(w.known()); left > w.stage.routines[load].level && w.stage.staged.Loads[load].FulfilWithin > 0 {
-		w.charge(0, 0, left+float64(w.stage.Rescue.Seconds()*w.rates[load]), WhyBacklog)
+		w.charge(0, 0, left+float64(w.stage.Rescue.Seconds()*w.rates[load]), ledger.WhyBacklog)
 	}
 	if w.rests[load].lasts {
-		w.charge(0, 0, float64(seconds*w.rates[load]), stillUndoneWhy)
+		w.charge(0, 0, float64(seconds*w.rates[load]), ledger.WhyStillUndone)
 	}
 }
 
-// chargeRest adds harmed requests, and those whose work still waits if that may be for ever.
-func (w *watch) chargeRest(load int, harmed, waiting float64) {
+// harmAtRest returns that of harmed requests, and of those whose work still waits if that may be for ever.
+func (w *watch) harmAtRest(load int, harmed, waiting float64) ledger.Harm {
 	sure := harmed + float64(oneIf(w.rests[load].stuck)*waiting)
-	w.charge(sure, sure, harmed+float64(oneIf(w.rests[load].stands)*waiting), waitingWhy)
+	return w.workHarm(sure, sure, harmed+float64(oneIf(w.rests[load].stands)*waiting), ledger.WhyWaiting)
 }
 
 func (w *watch) chargeGap(load int, g *gap) {
@@ -79,23 +89,23 @@ func (w *watch) chargeGap(load int, g *gap) {
 	}
 	if g.thin {
 		each := g.length / g.sample.To.Sub(g.sample.From).Seconds()
-		w.chargeRest(load, float64(each*float64(all.Harmed())), each*float64(all[fates.Waiting]))
+		w.bookGap(g, ledger.Work, w.harmAtRest(load, float64(each*float64(all.Harmed())), each*float64(all[fates.Waiting])))
 		return
 	}
 	f := g.flows[load]
 	requests := float64(g.length * f.rate)
 	harmed, answered := float64(f.harm()*requests), float64(f.share(f.answered)*requests)
-	w.out.Undone.Lasting += harmed / w.stage.rate
 	if f.fates.Untested() {
-		w.charge(harmed, harmed, answered, WhyDeclined)
+		w.bookGap(g, ledger.Work, w.workHarm(harmed, harmed, answered, ledger.WhyDeclined).AllLasting())
 		return
 	}
-	w.charge(float64(oneIf(!g.heals)*harmed), harmed, max(harmed, oneIf(g.harms)*f.atMost*answered), waitingWhy)
+	low, high := float64(oneIf(!g.heals)*harmed), max(harmed, oneIf(g.harms)*f.atMost*answered)
+	w.bookGap(g, ledger.Work, w.workHarm(low, harmed, high, ledger.WhyWaiting).AllLasting())
 	// What has piled up shares the fate of the simulated backlog, which a later fault may wipe.
 	piled := float64(f.growth() * requests)
 	each := piled / float64(max(1, later.Judged()))
 	if f.lost == 0 {
-		w.chargeRest(load, float64(each*float64(later[fates.Failed]+later[fates.Lost])), each*float64(later[fates.Waiting]))
+		w.bookGap(g, ledger.Work, w.harmAtRest(load, float64(each*float64(later[fates.Failed]+later[fates.Lost])), each*float64(later[fates.Waiting])))
 	}
 	w.out.Undone.Piled += piled / w.stage.rate
 	w.out.Undone.Ripens = w.stage.ripens.Seconds()
@@ -132,13 +142,14 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	behind := w.integrate(&likely, load, c, true)
 	lost := float64(middle.losing * behind * w.rates[load])
 	w.out.Undone.Behind = max(w.out.Undone.Behind, behind)
-	w.charge(0, lost, lost, WhyBacklog)
+	w.charge(0, lost, lost, ledger.WhyBacklog)
 	// A small, hot partition may take longer than all others together, and its new work is late meanwhile.
 	if tail.seconds > middle.seconds && worst.late > 0 {
 		longer := w.out.Undone.Piled * w.stage.rate / max(1, c.size(largest.at)) * edge / (edge - dregs)
 		worst.late += float64(longer * tail.seconds * tail.waiting * worst.inflow())
 	}
-	if w.charge(best.harmed(), likely.harmed(), worst.harmed(), WhyBacklog); best.expired >= 1 {
+	w.charge(best.harmed(), likely.harmed(), worst.harmed(), ledger.WhyBacklog)
+	if best.expired >= 1 {
 		w.expiredIn = append(w.expiredIn, largest.flows[load].backlog.System)
 	}
 }
@@ -152,16 +163,18 @@ func (w *watch) chargeCalm(flows []*flow) {
 		harmed := float64(f.harm() * requests)
 		w.out.Undone.Declined += f.share(float64(f.fates[fates.Declined])) * f.rate / max(w.offering, divisorMin)
 		overloaded := f.overloaded() || w.stage.routines[load].overload != nil // chargeOverload counts that
+		var h ledger.Harm
 		switch {
 		case f.fates.Untested():
-			w.charge(harmed, harmed, requests, WhyDeclined)
+			h = w.workHarm(harmed, harmed, requests, ledger.WhyDeclined)
 		case f.keepsUp() || overloaded || f.offered == 0:
-			w.charge(harmed, harmed, harmed, nil)
+			h = w.workHarm(harmed, harmed, harmed, nil)
 		case w.stage.staged.Loads[load].FulfilWithin > 0:
-			w.charge(0, harmed, requests, waitingWhy)
+			h = w.workHarm(0, harmed, requests, ledger.WhyWaiting)
 		default:
-			w.charge(0, harmed, harmed+float64(min(1, f.share(margin*slices.Max(f.sizes[:])))*requests), waitingWhy)
+			h = w.workHarm(0, harmed, harmed+float64(min(1, f.share(margin*slices.Max(f.sizes[:])))*requests), ledger.WhyWaiting)
 		}
+		w.book(wholeYear(ledger.Work, h))
 	}
 }
 
@@ -169,7 +182,7 @@ func (w *watch) chargeCalm(flows []*flow) {
 func (w *watch) chargeOverload(flows []*flow) {
 	const standardErrors = 2 // of the measured capacity, for about 95%
 	for _, load := range w.stage.followed {
-		f, why := flows[load], calmGrowthWhy
+		f, why := flows[load], ledger.WhyCalmGrowth
 		if !f.overloaded() {
 			w.charge(0, 0, float64(oneIf(w.stage.routines[load].overload != nil && !f.keepsUp())*seconds*f.rate), why)
 			continue

@@ -1,9 +1,12 @@
 package trial
 
 import (
+	"slices"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/vocabulary/product"
 	"nines/sim"
@@ -14,10 +17,11 @@ import (
 type watch struct {
 	stage *Stage
 	world *experiments.World
-	err   error // that has ended the run
-	out   Response
+	err   error    // that has ended the run
+	out   Response // without its ledger
+	books
 
-	effort Effort
+	effort steady.Effort
 	brief  bool  // the run is only subtracted, and each of its shares is 0 or 1
 	most   int64 // events of the whole run
 
@@ -28,7 +32,6 @@ type watch struct {
 	draws    sim.Stream
 
 	longestCycle time.Duration // of any Outlook so far
-	untilChange  Harm          // to the yield, when a blow last began or ended
 
 	faulty, faultyWorth float64 // seconds with a fault in force, and the same weighed by the load
 
@@ -37,11 +40,11 @@ type watch struct {
 	stalledTo sim.Time  // the end of the last provocation
 	gauges
 
-	usual   window        // how requests go in this run without a fault
+	usual   steady.Window // how requests go in this run without a fault
 	leadIn  time.Duration // of full load, after which a thin one has left no trace
 	cold    float64       // as in an Outlook, before the first fault
 	warming int64         // the work of the warm-up
-	young   Doubt         // that values in caches are younger than in the year
+	young   ledger.Doubt  // that values in caches are younger than in the year
 	catch   catchUp
 	data    staleData
 	drains  []measure.Window // in which a backlog was worked off
@@ -51,7 +54,7 @@ type watch struct {
 	failed map[user]bool // since the last change
 	thinTo sim.Time      // the load has been the real one since
 	strode bool          // it was thinned in a steady state, since the last change
-	probes window        // all that were counted
+	probes steady.Window // all that were counted
 	probed float64       // the bad seconds for which they stand
 
 	start   sim.Time      // what comes to harm from then on counts
@@ -78,13 +81,13 @@ type user struct {
 // as long. The day that stands for a StatefulSet would otherwise make all faults of a day meet.
 const tolerationMax = 12 * time.Hour
 
-func (s *Stage) newWatch(replication uint64, effort Effort, most int64) *watch {
+func (s *Stage) newWatch(replication uint64, effort steady.Effort, most int64) *watch {
 	world := s.staged.Start(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
 	world.AwaitEvictionsUpTo(tolerationMax)
 	return s.watchOf(world, effort, most)
 }
 
-func (s *Stage) watchOf(world *experiments.World, effort Effort, most int64) *watch {
+func (s *Stage) watchOf(world *experiments.World, effort steady.Effort, most int64) *watch {
 	w := &watch{
 		stage: s, world: world, effort: effort, most: most, usual: s.normal,
 		rates: make([]float64, len(s.demands)), rests: make([]rest, len(s.demands)),
@@ -100,7 +103,7 @@ func (w *watch) events() int64 { return int64(w.world.Engine.Processed()) }
 
 // part draws a span that is no longer than d.
 func (w *watch) part(d time.Duration) time.Duration {
-	return span(float64(w.draws.Float64() * d.Seconds()))
+	return steady.Span(float64(w.draws.Float64() * d.Seconds()))
 }
 
 // advance lets time go by.
@@ -114,13 +117,14 @@ func (w *watch) advance(d time.Duration) {
 
 // run simulates a span of time at the full load. It returns the requests whose deadline has
 // passed in it.
-func (w *watch) run(d time.Duration) (seen window) {
+func (w *watch) run(d time.Duration) (seen steady.Window) {
+	w.bookAt(w.place(), ledger.Charge{For: d, Basis: ledger.Counted})
 	w.follow(d)
 	return w.collect()
 }
 
 // collect counts the requests whose deadline has passed. It returns those of the real load.
-func (w *watch) collect() (seen window) {
+func (w *watch) collect() (seen steady.Window) {
 	for i := range w.stage.demands {
 		if !w.stage.demands[i].counted {
 			continue
@@ -137,31 +141,23 @@ func (w *watch) collect() (seen window) {
 			}
 		}
 	}
-	w.counted += seen.offered
-	w.out.Yield.Seconds += (seen.bad - float64(w.usual.share()*seen.offered)) / w.stage.rate
+	w.counted += seen.Offered
+	unusual := seen.Bad - float64(w.usual.Share()*seen.Offered)
+	w.bookAt(w.place(), ledger.Charge{Basis: ledger.Counted, Harm: ledger.Harm{Seconds: unusual / w.stage.rate}})
 	return seen
 }
 
-func (w *watch) count(seen *window, who user, took float64, succeeded bool) {
-	seen.offered, seen.latency, seen.squares = seen.offered+1, seen.latency+took, seen.squares+float64(took*took)
+func (w *watch) count(seen *steady.Window, who user, took float64, succeeded bool) {
+	seen.Offered, seen.Latency, seen.Squares = seen.Offered+1, seen.Latency+took, seen.Squares+float64(took*took)
 	again := w.failed[who]
 	if again {
-		seen.again++
+		seen.Again++
 	}
 	if !succeeded {
-		if seen.bad, w.failed[who] = seen.bad+1, true; again {
-			seen.badAgain++
+		if seen.Bad, w.failed[who] = seen.Bad+1, true; again {
+			seen.BadAgain++
 		}
 	}
-}
-
-// assume counts time that was not simulated at the real load, as if such a share of its
-// requests had failed. It returns the bad seconds.
-func (w *watch) assume(share float64, d time.Duration) float64 {
-	bad := float64((share - w.usual.share()) * w.worth(d))
-	w.out.Yield.Seconds += bad
-	w.out.partial = w.out.partial || share > 0 && share < 1
-	return bad
 }
 
 // waitWork returns how many events a wait may take.
@@ -175,7 +171,7 @@ func (w *watch) sumUpCourse() {
 	}
 	o.Transient = float64(max(1, o.Weight) * w.now().Sub(w.start).Seconds())
 	o.Resolution = max(o.Resolution, 1/w.stage.rate)
-	o.Yield.Seconds += o.Backlog.Harm(o.Backlog.Unfilled)
+	w.book(ledger.Charge{Basis: ledger.Computed, Harm: ledger.Harm{Seconds: o.Backlog.Harm(o.Backlog.Unfilled), Doubt: ledger.Doubt{Why: ledger.WhyBacklog}}})
 	o.misled = o.misled || o.Collapsed > 0 && o.Thinned > 0
 }
 
@@ -185,13 +181,17 @@ func (w *watch) worth(d time.Duration) float64 {
 }
 
 // fails tells whether more requests have failed than do without a fault.
-func (w *watch) fails(seen window) bool { return seen.worse(w.usual) && seen.worse(w.stage.normal) }
+func (w *watch) fails(seen steady.Window) bool { return w.baseline().Fails(seen) }
+
+func (w *watch) baseline() steady.Baseline {
+	return steady.Baseline{Usual: w.usual, Normal: w.stage.normal}
+}
 
 func (w *watch) leftOut() product.Skipped {
 	s := product.Skipped{Times: make(map[sim.Time]time.Duration), ExpiredIn: w.expiredIn}
 	for _, g := range w.gaps {
 		if !g.thin {
-			s.Times[g.at] += span(g.length)
+			s.Times[g.at] += steady.Span(g.length)
 		}
 	}
 	return s
@@ -225,9 +225,10 @@ func (w *watch) close() (Response, error) {
 	if w.unrestored {
 		w.out.Lost, w.out.MayLose = oneIf(w.expiredIn != nil), true
 	}
-	for _, x := range w.stage.Rules {
-		w.out.Rules = append(w.out.Rules, w.rule(x, o))
+	for i, x := range w.stage.Rules {
+		w.out.Rules = append(w.out.Rules, w.rule(x, ledger.OfRule(i), o))
 	}
+	w.out.keep(w.ledger)
 	if o.Ruined() {
 		return w.untilRepair(), nil
 	}
@@ -238,12 +239,15 @@ func (w *watch) close() (Response, error) {
 // what fails after the last one counts as a loss only.
 func (w *watch) untilRepair() Response {
 	o := &w.out
-	answered, work := max(0, w.faultyWorth-w.untilChange.Seconds), o.Undone.Harm
+	charges := slices.Concat(w.untilChange.Only(ledger.Yield), w.ledger.Without(ledger.Yield))
+	answered, work := max(0, w.faultyWorth-charges.Sum(ledger.Yield).Seconds), o.Undone.Harm
 	least, most := min(work.Seconds-work.Less, answered), min(work.Seconds+work.More, answered)
 	work.Seconds, work.Lasting = min(work.Seconds, answered), min(work.Lasting, answered)
 	work.Less, work.More = work.Seconds-least, most-work.Seconds
-	return Response{
-		Yield: w.untilChange, Undone: Undone{Harm: work, Piled: o.Undone.Piled, Ripens: o.Undone.Ripens}, Lost: 1, LostIn: o.LostIn,
+	r := Response{
+		Undone: Undone{Piled: o.Undone.Piled, Ripens: o.Undone.Ripens}, Lost: 1, LostIn: o.LostIn,
 		Events: o.Events, Course: o.Course, Rules: o.Rules, Differences: o.Differences, Provocation: o.Provocation,
 	}
+	r.keep(charges.Corrected(ledger.Work, work, ledger.WhyDataLost))
+	return r
 }

@@ -1,9 +1,10 @@
-package trial
+package hazard
 
 import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/sim/dist"
 )
@@ -13,17 +14,21 @@ const (
 	negligibleTerm   = 1e-18 // of a sum of chances is not followed further, and counts as the worst case
 )
 
-// isOverbooked tells whether the idle connections that bursts leave can fill the server.
-func (r room) isOverbooked() bool { return r.Kept && r.Free < 0 }
+// Orphans is the hazard that the connections of several crashed machines fill a server, which keeps them
+// until its keep-alive ends. No other fault leaves orphans: a killed process closes its connections, and
+// closing crosses partitions. What one incident does alone is left to the trials.
+//
+// It assumes that a crashed machine had all connections that it can have, that random faults are
+// independent, and that all requests fail while the server is full.
+type Orphans struct{ rooms []room }
 
-// WithPileUps returns a trial with the doubt that the connections of many faults add to the time without
-// any. That depends on the rates, so stages that share a trial must each add their own.
-func (s *Stage) WithPileUps(t Trial) Trial {
-	if t.atStake > 0 {
-		s.doubtHalfOpen(&t, t.atStake)
-		t.Yield.Add(Doubt{More: float64(t.atStake * s.orphaned), Why: orphanedWhy, Wants: Never})
+// Under implements Hazard.
+func (h Orphans) Under(r Rates) Bound {
+	var full float64
+	for _, room := range h.rooms {
+		full = min(1, full+r.chanceOfOrphans(room))
 	}
-	return t
+	return shareOfYear(full, ledger.WhyOrphaned)
 }
 
 // crashSource is one schedule of a risk whose incidents leave orphans.
@@ -33,13 +38,13 @@ type crashSource struct {
 }
 
 // chanceOfOrphans bounds the share of the time in which the orphans of several incidents fill a server.
-func (s *Stage) chanceOfOrphans(room room) float64 {
+func (in Rates) chanceOfOrphans(room room) float64 {
 	free := max(1, room.Free)
 	var sources []crashSource
 	// Plans are not independent, so they are one source: each may always meet all others.
 	plans := crashSource{atLeast: []float64{1, 0, 0}}
-	for _, r := range s.Risks {
-		bySource, window := s.orphansOfIncident(room, r)
+	for _, r := range in.Risks {
+		bySource, window := in.orphansOfIncident(room, r)
 		if largest(bySource) == 0 {
 			continue
 		}
@@ -62,7 +67,7 @@ func (s *Stage) chanceOfOrphans(room room) float64 {
 
 // orphansOfIncident bounds those of all blows of one incident, for each source of a risk. window is the
 // time from the first blow until the last orphans are gone, with each drawn wait at its mean.
-func (s *Stage) orphansOfIncident(room room, r *modes.Risk) (bySource []int64, window float64) {
+func (in Rates) orphansOfIncident(room room, r *modes.Risk) (bySource []int64, window float64) {
 	byTurn, bySource := room.orphans[r.Name], make([]int64, r.Sources)
 	for turn, orphans := range byTurn {
 		bySource[turn%len(bySource)] += orphans // one source makes all turns of a rolling fault
@@ -72,7 +77,7 @@ func (s *Stage) orphansOfIncident(room room, r *modes.Risk) (bySource []int64, w
 	if r.Together > 0 {
 		ofSecond = largest(byTurn)
 	}
-	for _, f := range s.Scenario.Faults {
+	for _, f := range in.Scenario.Faults {
 		if orphans := largest(room.orphans[f.Name]); orphans > 0 && f.Follows == r.Name && !f.Off() {
 			ofFollowers += orphans
 			if f.Wait != nil {
@@ -83,7 +88,7 @@ func (s *Stage) orphansOfIncident(room room, r *modes.Risk) (bySource []int64, w
 	for i, own := range bySource {
 		bySource[i] = max(own, min(own+ofSecond, room.Total)) + ofFollowers
 	}
-	return bySource, min(window, seconds)
+	return bySource, min(window, modes.Year)
 }
 
 func largest(counts []int64) int64 {
@@ -101,7 +106,7 @@ func largest(counts []int64) int64 {
 func strikesWithin(window float64, gaps dist.Distribution, perYear float64) []float64 {
 	const steps, strikesMax = 512, 512
 	gap := roundedDown(gaps, window/steps, steps)
-	mean, atLeast := perYear*window/seconds, []float64{1}
+	mean, atLeast := perYear*window/modes.Year, []float64{1}
 	taken := make([]float64, steps) // the chance that k-1 gaps take so many steps
 	taken[0] = 1
 	for k := 1; k <= strikesMax && atLeast[k-1] > negligibleTerm; k++ {

@@ -1,4 +1,4 @@
-package trial
+package ledger
 
 import (
 	"fmt"
@@ -13,105 +13,107 @@ type Cause interface{ fmt.Stringer }
 // plainCause is a cause that names no part of the scenario.
 type plainCause uint8
 
-// The causes that other packages add or tell apart are exported.
+// The plain causes.
 const (
 	WhyBacklog plainCause = iota
-	youngWhy
+	WhyYoung
 	WhyBurst
-	skewWhy
-	placedWhy
-	filledWhy
-	orphanedWhy
-	stalePoolWhy
-	halfOpenWhy
+	WhySkew
+	WhyPlaced
+	WhyFilled
+	WhyOrphaned
+	WhyStalePool
+	WhyHalfOpen
 	WhyTooLong
-	waitingWhy
+	WhyWaiting
 	WhyDeclined
 	WhyRemoteCollapse
-	coldWhy
-	unsettledWhy
-	calmPileUpWhy
-	alertsWhy
-	falseAlertsWhy
-	buildsUpWhy
-	refillWhy
-	unsteadyWhy
-	afterChangeWhy
-	stillFailingWhy
+	WhyCold
+	WhyUnsettled
+	WhyCalmPileUp
+	WhyAlerts
+	WhyFalseAlerts
+	WhyBuildsUp
+	WhyRefill
+	WhyUnsteady
+	WhyAfterChange
+	WhyStillFailing
 	WhyUntried
 	WhySoldOut
-	calmGrowthWhy
-	stillUndoneWhy
+	WhyCalmGrowth
+	WhyStillUndone
 	WhyNeverDrained
 	WhyThin
 	WhyUnprovoked
-	movingShareWhy
+	WhyMovingShare
 	WhyErratic
+	WhyDataLost
 )
 
 var causeTexts = [...]string{
 	WhyBacklog:        "the time to drain a backlog of work or of replication",
-	youngWhy:          "the age of the values in a cache",
+	WhyYoung:          "the age of the values in a cache",
 	WhyBurst:          "an overload collapse triggered by a random burst of requests",
-	skewWhy:           "the overload of machines that accumulate long-lived connections",
-	placedWhy:         "the imbalance of long-lived connections after earlier faults",
-	filledWhy:         "pools that grow until a server reaches its connection limit",
-	orphanedWhy:       "connections of crashed machines that pile up at a server",
-	halfOpenWhy:       "calls that hang on half-open connections until somebody restarts their caller",
-	stalePoolWhy:      "the time until somebody restarts a pool that is still connected to a former primary",
+	WhySkew:           "the overload of machines that accumulate long-lived connections",
+	WhyPlaced:         "the imbalance of long-lived connections after earlier faults",
+	WhyFilled:         "pools that grow until a server reaches its connection limit",
+	WhyOrphaned:       "connections of crashed machines that pile up at a server",
+	WhyHalfOpen:       "calls that hang on half-open connections until somebody restarts their caller",
+	WhyStalePool:      "the time until somebody restarts a pool that is still connected to a former primary",
 	WhyTooLong:        "trials that exceed the simulation limit",
-	waitingWhy:        "the outcome of work that is still queued",
+	WhyWaiting:        "the outcome of work that is still queued",
 	WhyDeclined:       "accepted work, because nearly all requests are declined",
 	WhyRemoteCollapse: "an overload collapse after a very rare overlap of faults",
-	coldWhy:           "cache warm-up before the first fault",
-	unsettledWhy:      "the long-term, fault-free behaviour of a limiter, an autoscaler or a slow client",
-	calmPileUpWhy:     "requests that may pile up without any fault",
-	alertsWhy:         "the time until an alert pages",
-	falseAlertsWhy:    "alerts that can fire without any fault",
-	buildsUpWhy:       "effects that build up for as long as a fault lasts",
-	refillWhy:         "the refilling of a cache",
-	unsteadyWhy:       "a period that never reached a steady state",
-	afterChangeWhy:    "the requests just after a failure or repair",
-	stillFailingWhy:   "requests that still fail after a fault",
+	WhyCold:           "cache warm-up before the first fault",
+	WhyUnsettled:      "the long-term, fault-free behaviour of a limiter, an autoscaler or a slow client",
+	WhyCalmPileUp:     "requests that may pile up without any fault",
+	WhyAlerts:         "the time until an alert pages",
+	WhyFalseAlerts:    "alerts that can fire without any fault",
+	WhyBuildsUp:       "effects that build up for as long as a fault lasts",
+	WhyRefill:         "the refilling of a cache",
+	WhyUnsteady:       "a period that never reached a steady state",
+	WhyAfterChange:    "the requests just after a failure or repair",
+	WhyStillFailing:   "requests that still fail after a fault",
 	WhyUntried:        "rare faults and long repairs that got no trial",
 	WhySoldOut:        "the time after the stock has run out",
-	stillUndoneWhy:    "asynchronous work that is still incomplete after a fault",
-	calmGrowthWhy:     "the growth of the backlog without any fault",
+	WhyStillUndone:    "asynchronous work that is still incomplete after a fault",
+	WhyCalmGrowth:     "the growth of the backlog without any fault",
 	WhyNeverDrained:   "backlogs that may never drain between faults",
 	WhyThin:           "all traffic during failovers (trials sample it to save time)",
 	WhyUnprovoked:     "the stress test for overload collapse, which exceeds the simulation limit",
-	movingShareWhy:    "the time in which the measure is still rising or falling",
+	WhyMovingShare:    "the time in which the measure is still rising or falling",
 	WhyErratic:        "outages from randomly tripped probes, health checks or circuit breakers",
+	WhyDataLost:       "the time after the last repair, which counts as a loss of data",
 }
 
 func (c plainCause) String() string { return causeTexts[c] }
 
 // Causes that name systems, or a fault.
 type (
-	silenceOf  string
-	pileUpIn   string
-	harmOf     string
-	collapseOf string
-	leakIn     string
+	SilenceOf  string
+	PileUpIn   string
+	HarmOf     string
+	CollapseOf string
+	LeakIn     string
 )
 
-func (systems silenceOf) String() string {
+func (systems SilenceOf) String() string {
 	return "the duration of faults, because " + string(systems) + " does not report when it reaches a steady state"
 }
 
-func (system pileUpIn) String() string {
+func (system PileUpIn) String() string {
 	return "the requests that pile up in " + strconv.Quote(string(system))
 }
 
-func (fault harmOf) String() string {
+func (fault HarmOf) String() string {
 	return "the impact that fault " + strconv.Quote(string(fault)) + " builds up over a year"
 }
 
-func (system collapseOf) String() string {
+func (system CollapseOf) String() string {
 	return "the full duration of faults during which " + strconv.Quote(string(system)) + " can collapse"
 }
 
-func (system leakIn) String() string {
+func (system LeakIn) String() string {
 	return "the requests that hang in " + strconv.Quote(string(system))
 }
 
@@ -126,9 +128,9 @@ func CauseOf(text string) Cause {
 // Remedy says how to be rid of a doubt otherwise than by more work; empty if nothing is known.
 func Remedy(why Cause) string {
 	switch why.(type) {
-	case collapseOf:
+	case CollapseOf:
 		why = WhyBurst
-	case leakIn:
+	case LeakIn:
 		return "Give each call a timeout, or propagate the deadline."
 	}
 	switch why {
@@ -140,19 +142,19 @@ func Remedy(why Cause) string {
 		return "Add capacity, or shed load with a short queue, cancellation (cancel) or a retry budget."
 	case WhyErratic:
 		return "Try a larger --budget, or let probes, health checks and circuit breakers count more failures before they act."
-	case stillUndoneWhy:
+	case WhyStillUndone:
 		return "The backlog may never drain: inspect it with nines run, and try smaller batches or longer timeouts for the consumers."
-	case filledWhy:
+	case WhyFilled:
 		return "Keep the total size of the pools within connections.max, or give them an idle timeout of at most 1m."
-	case stalePoolWhy:
+	case WhyStalePool:
 		return "Give the pool a max-age, or reject-read-only: true."
-	case halfOpenWhy:
+	case WhyHalfOpen:
 		return "Give each call a timeout, or tcp.keepalive."
-	case orphanedWhy:
+	case WhyOrphaned:
 		return "Shorten connections.keepalive, or leave more room below connections.max."
-	case skewWhy, placedWhy:
+	case WhySkew, WhyPlaced:
 		return "Give the pool a max-age of at most 30m. Without DNS, balance-per: request on the service also works."
-	case unsettledWhy:
+	case WhyUnsettled:
 		return "A larger --budget simulates for longer. Or set --watch to the time needed to reach a steady state."
 	}
 	return ""

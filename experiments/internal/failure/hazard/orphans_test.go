@@ -1,4 +1,4 @@
-package trial
+package hazard
 
 import (
 	"math"
@@ -6,16 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"gonum.org/v1/gonum/stat/distuv"
-
 	"nines/experiments/decode"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/systems"
 	"nines/sim"
 	"nines/sim/dist"
+
+	"gonum.org/v1/gonum/stat/distuv"
 )
 
-// pooled returns a stage in which six machines in three sites have ten connections each, and 40 are free.
-func pooled(t *testing.T, settings ...string) (*Stage, room) {
+// pooled returns a scenario in which six machines in three sites have ten connections each, and 40 are free.
+func pooled(t *testing.T, settings ...string) (Rates, room) {
 	t.Helper()
 	const text = `
 sites: {a: 1, b: 1, c: 1}
@@ -31,16 +32,19 @@ measure: {to: 1m}`
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := NewStage(file.Variants[0], Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	w := s.staged.Start(sim.Options{})
+	r, calm := Rates{Scenario: file.Variants[0]}, *file.Variants[0]
+	calm.Faults = nil
+	w := calm.Start(sim.Options{})
 	defer w.Engine.Close()
 	if err := w.Engine.Run(sim.Start.Add(time.Second)); err != nil {
 		t.Fatal(err)
 	}
-	return s, roomsIn(w, s.Scenario.Faults)[0]
+	for i := range r.Scenario.Faults {
+		if f := &r.Scenario.Faults[i]; f.Follows == "" {
+			r.Risks = append(r.Risks, modes.NewRisk(f, w.Turns(f)))
+		}
+	}
+	return r, roomsIn(w, r.Scenario.Faults)[0]
 }
 
 func TestOrphansOfAnIncident(t *testing.T) {
@@ -109,7 +113,7 @@ func TestStrikesWithinAgainstDraws(t *testing.T) {
 			counts[int(at/window)]++
 		}
 		slices.Sort(counts)
-		for k, bound := range strikesWithin(window, gaps, seconds/(gaps.Mean()/1e9)) {
+		for k, bound := range strikesWithin(window, gaps, modes.Year/(gaps.Mean()/1e9)) {
 			fewer, _ := slices.BinarySearch(counts, k)
 			if seen := float64(windows - fewer); seen-4*math.Sqrt(seen) > bound*windows {
 				t.Errorf("%v: %.0f windows have %d strikes or more, and the bound is %.0f", gaps, seen, k, bound*windows)

@@ -1,4 +1,4 @@
-package trial
+package hazard
 
 import (
 	"slices"
@@ -6,11 +6,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/rates"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 )
-
-// A server keeps the connections of a crashed machine until its keep-alive ends. No other fault leaves
-// such orphans: a killed process closes its connections, and closing crosses partitions.
 
 // room is that of a server, with what crashes can take of it.
 type room struct {
@@ -46,7 +44,7 @@ type callers struct {
 func newCallers(w *experiments.World, r experiments.Room) *callers {
 	c := &callers{world: w, total: r.Total, held: make(map[nodes.ID]int64), worst: make(map[string]int64)}
 	for _, n := range w.Cluster.All() {
-		if isProxy := systemOf(n) == r.System && w.RoleOf(n.ID()) == "balancer"; isProxy {
+		if isProxy := judge.SystemOf(n) == r.System && w.RoleOf(n.ID()) == "balancer"; isProxy {
 			c.held[n.Host().ID()] += r.Total
 		}
 	}
@@ -72,7 +70,7 @@ func processesOf(w *experiments.World, system experiments.Built) (all []nodes.ID
 		return slices.Concat(system.Instance.Members(), e.Spares())
 	}
 	for _, n := range w.Cluster.All() {
-		if systemOf(n) == system.Name {
+		if judge.SystemOf(n) == system.Name {
 			all = append(all, n.ID())
 		}
 	}
@@ -151,7 +149,7 @@ func (c *callers) targets(f *experiments.Fault, turn int64) []nodes.ID {
 // mostOnOneHost bounds the connections on the host of one of some processes, wherever that has moved.
 func (c *callers) mostOnOneHost(processes []nodes.ID) (most int64) {
 	for _, id := range processes {
-		most = max(most, c.held[c.host(id)], c.worst[systemOf(c.world.Cluster.Node(id))])
+		most = max(most, c.held[c.host(id)], c.worst[judge.SystemOf(c.world.Cluster.Node(id))])
 	}
 	return most
 }

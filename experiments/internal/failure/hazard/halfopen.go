@@ -1,21 +1,29 @@
-package trial
+package hazard
 
 import (
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/steady"
+	"nines/experiments/internal/scenarios/circles"
 	"nines/nodes"
-	"nines/sim"
 	"nines/sim/dist"
 )
 
-// A call without a time limit or keep-alive hangs for ever if its machine vanishes while it waits for
-// the answer. It keeps its thread and its connection. The instant of a crash decides how many do, so
-// trials can be lucky, and over a year the leaks of all crashes add up.
+// HalfOpen is the hazard that hung calls bring a machine near its capacity. A call without a time limit or
+// keep-alive hangs for ever if its machine vanishes while it waits for the answer. It keeps its thread and its
+// connection. The instant of a crash decides how many do, so trials can be lucky, and over a year the leaks of
+// all crashes add up.
+//
+// It assumes that no caller restarts, and that the strikes and the calls under way are Poisson.
+type HalfOpen struct {
+	callers      []unguarded        // on average
+	utilisations map[string]float64 // by system
+}
 
 // unguarded is what such calls put at stake in one system, for each of its machines.
 type unguarded struct {
@@ -55,73 +63,59 @@ func HalfOpenStake(w *experiments.World, deadline time.Duration) (share float64,
 	return share, all != nil
 }
 
-// meanUnguarded returns the mean calls since an earlier look.
-func (w *watch) meanUnguarded(before []unguarded, since sim.Time) []unguarded {
-	all := unguardedIn(w.world, w.stage.lag)
-	for i := range all {
-		u := &all[i]
+// surveyHalfOpen takes the calls at both ends of some time.
+func surveyHalfOpen(before, after []unguarded, length time.Duration, utilisations map[string]float64) HalfOpen {
+	for i := range after {
+		u := &after[i]
 		if k := slices.IndexFunc(before, func(b unguarded) bool { return b.system == u.system }); k >= 0 {
 			u.seconds = max(0, u.seconds-before[k].seconds)
 		}
-		u.calls = u.seconds / max(divisorMin, w.now().Sub(since).Seconds())
+		u.calls = u.seconds / max(time.Nanosecond, length).Seconds()
 	}
-	return all
+	return HalfOpen{after, utilisations}
 }
 
-// doubtHalfOpen allows for the years in which hung calls bring a machine near its capacity. It assumes
-// that no caller restarts. whole is the most that the year can lose.
-func (s *Stage) doubtHalfOpen(e *Trial, whole float64) {
-	for _, u := range s.unguarded {
-		callees := s.Scenario.System(u.system).Uses()
-		awaited, utilisation := s.behind(callees...), s.bySystem[u.system]
+// Under implements Hazard.
+func (h HalfOpen) Under(r Rates) Bound {
+	var chance float64
+	for _, u := range h.callers {
+		callees, utilisation := r.Scenario.System(u.system).Uses(), h.utilisations[u.system]
 		for _, callee := range callees { // a pool is a level of the system that it leads to
-			utilisation = max(utilisation, s.bySystem[callee])
+			utilisation = max(utilisation, h.utilisations[callee])
 		}
+		awaited := circles.Order(callees, func(name string) []string { return r.Scenario.System(name).Uses() })
 		var strikes float64 // a year, for one machine
-		for _, r := range s.Risks {
-			if s.maySilence(r, awaited) {
-				strikes += r.PerYear / float64(r.Sources)
+		for _, risk := range r.Risks {
+			if r.maySilence(risk, awaited) {
+				strikes += risk.PerYear / float64(risk.Sources)
 			}
 		}
-		room := max(1, math.Ceil(u.limit*(NearCapacity-utilisation)))
-		e.Yield.Add(Doubt{More: float64(whole * chanceToLeak(room, strikes, u.calls)), Why: halfOpenWhy, Wants: Never})
+		room := max(1, math.Ceil(u.limit*(steady.NearCapacity-utilisation)))
+		chance += chanceToLeak(room, strikes, u.calls)
 	}
+	return shareOfYear(chance, ledger.WhyHalfOpen)
 }
 
-// isForeseenLeak tells whether doubtHalfOpen covers the requests that are stuck in a system: all hang on
+// Foresees tells whether the bound covers the requests that are stuck in a system: all hang on
 // half-open connections, and no more of them than the time without faults has led it to expect.
-func (w *watch) isForeseenLeak(system string, stuck int64) bool {
+func (h HalfOpen) Foresees(w *experiments.World, system string, stuck int64) bool {
 	const deviations, few = 4, 2 // by which a Poisson count may exceed its mean
-	i := slices.IndexFunc(w.stage.unguarded, func(u unguarded) bool { return u.system == system && u.calls > 0 })
-	if i < 0 || stuck > int64(len(w.world.Cluster.HalfOpen())) {
+	i := slices.IndexFunc(h.callers, func(u unguarded) bool { return u.system == system && u.calls > 0 })
+	if i < 0 || stuck > int64(len(w.Cluster.HalfOpen())) {
 		return false
 	}
-	mean := float64(w.stage.unguarded[i].calls * float64(len(w.world.System(system).Members())))
+	mean := float64(h.callers[i].calls * float64(len(w.System(system).Members())))
 	return float64(stuck) <= mean+float64(deviations*math.Sqrt(mean))+few
 }
 
 // maySilence tells whether a risk can make a machine of some systems vanish without a reset.
-func (s *Stage) maySilence(r *modes.Risk, systems []string) bool {
+func (in Rates) maySilence(r *modes.Risk, systems []string) bool {
 	if r.Kind.Downs && r.Kind.Machinewide {
-		return s.mayHit(r.Target.Groups, systems)
+		return in.mayHit(r.Target.Groups, systems)
 	}
 	// After a shorter cut the server still sends its answer.
 	isShort := r.Mend != nil && dist.Deviation(r.Mend) == 0 && r.Mend.Mean() < float64(nodes.RetransmitLimit)
 	return (r.Kind.Groups || r.Kind.Path) && !isShort
-}
-
-// mayHit tells whether some selectors can mean a machine of some systems.
-func (s *Stage) mayHit(selectors []experiments.Selector, systems []string) bool {
-	hasGuest := slices.ContainsFunc(systems, func(name string) bool { return s.Scenario.System(name).On != "" })
-	return slices.ContainsFunc(selectors, func(g experiments.Selector) bool {
-		if g.Any != nil {
-			return s.mayHit(g.Any, systems)
-		}
-		name, _, _ := strings.Cut(g.Name, ".")
-		named := s.Scenario.System(name)
-		hasOwnMachines := named != nil && named.On == "" && !hasGuest
-		return !hasOwnMachines || slices.Contains(systems, name)
-	})
 }
 
 // chanceToLeak bounds the chance that a year leaves at least so many calls hanging. The number of
@@ -142,16 +136,4 @@ func chanceToLeak(room, strikes, calls float64) float64 {
 		return 0
 	}
 	return chance
-}
-
-// halfOpenCaller returns a system that has a call on a half-open connection, or "".
-func (w *watch) halfOpenCaller() string {
-	for _, caller := range w.world.Cluster.HalfOpen() {
-		for _, built := range w.world.Systems {
-			if slices.Contains(built.Instance.Members(), caller) {
-				return built.Name
-			}
-		}
-	}
-	return ""
 }
