@@ -98,20 +98,23 @@ func summary(r *year.Result) string {
 func (a grayArchitecture) truth(t *testing.T) stats.Interval {
 	const (
 		requestsPerRun   = 400_000
-		runsMin, runsMax = 4, 16
+		runsMin, runsMax = 5, 20
 		// minutesMin is ten times as long as a blip is in force, so that most downtime is gray.
 		// Each family is built to exceed it, and a case that does not is an error of the generator.
 		minutesMin = 365
 	)
 	length := time.Duration(requestsPerRun/(3600*a.perSecond)+1) * time.Hour
-	var results []stats.Interval
+	// A run has so few episodes that its own interval reaches far into the tail. The runs are
+	// independent and equally long, so their spread tells more.
+	var minutes []float64
+	var truth stats.Interval
 	for run := range uint64(runsMax) {
-		results = append(results, plainRun(t, a.text, a.seed+run*grayCount, length, a.of))
-		if len(results) >= runsMin && !tooRough(meanOfRuns(results)) {
+		minutes = append(minutes, plainRun(t, a.text, a.seed+run*grayCount, length, a.of).Value)
+		truth = stats.Mean(minutes, 0.95)
+		if len(minutes) >= runsMin && !tooRough(truth) {
 			break
 		}
 	}
-	truth := meanOfRuns(results)
 	// Both goals must be on their side of the whole interval, or a right verdict could fail the test.
 	separatesGoals := truth.Value/grayFactor < truth.Low && truth.High < grayFactor*truth.Value
 	if !separatesGoals || truth.Value < minutesMin {
