@@ -25,6 +25,9 @@ type Curve struct {
 	// RunBounds are upper bounds on the share of runs that have any failure, in the same form.
 	// Only the table has them, because they are no shares of requests.
 	RunBounds [][]float64
+	// Featured are the values of X that the figure is about, such as those that its title names.
+	// Where points are too close for each to have a marker, these keep theirs.
+	Featured []float64
 }
 
 // Line is one variant. One that does not depend on X has a single point, whose X is NaN. It is

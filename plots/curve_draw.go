@@ -8,7 +8,7 @@ import (
 
 // The measures of a curve, in points of its layout.
 const (
-	markerApart = 7  // the least distance between two markers of a line
+	markerApart = 7  // the least distance between two markers of a line, unless one is featured
 	dodgeMax    = 12 // between two lines in one category, at most
 	dodgeMin    = 5  // and at least
 	ownTicksMax = 10 // an axis with more values names round ones
@@ -229,15 +229,26 @@ func (d *curveDraw) intervals(i int, isShaded bool) {
 }
 
 // marked returns the spots of a line that have room for a marker. One that no line reaches always has.
+// A featured one is marked in addition, and takes no room from the next.
 func (d *curveDraw) marked(i int) (marked []spot) {
 	last := math.Inf(-1)
 	for k, s := range d.spots[i] {
 		isReached := d.isJoined && k > 0 && s.isOnScale() && d.spots[i][k-1].isOnScale()
-		if x := d.at(i, s).x; s.isDrawn() && (!isReached || x-last >= markerApart) {
+		x := d.at(i, s).x
+		switch {
+		case !s.isDrawn():
+		case !isReached || x-last >= markerApart:
 			marked, last = append(marked, s), x
+		case d.isFeatured(i, d.Lines[i].Points[k].X):
+			marked = append(marked, s)
 		}
 	}
 	return marked
+}
+
+// isFeatured tells whether the figure draws attention to the point of a line at x: by name, or with a ring.
+func (d *curveDraw) isFeatured(i int, x float64) bool {
+	return slices.Contains(d.Featured, x) || slices.Contains(d.annotations[i].Crossings, x)
 }
 
 // markers draws the markers of a line.

@@ -186,6 +186,27 @@ func TestRange(t *testing.T) {
 	golden.Panics(t, `plots: axis "" has a range from the coordinate 4 to 2`, func() { c.compose(480) })
 }
 
+// Of points that are too close, the first has a marker, and so has one that is featured or has a ring.
+func TestCrowdedMarkers(t *testing.T) {
+	plain := Curve{Y: availability, Lines: []Line{along(measured("", 0, 1e-5, 1e-4, 1e-3, 1e-2, 1e-1), 0, 99, 99.1, 99.2, 200)}}
+	featured := plain
+	featured.Featured = []float64{99.1}
+	thinned, _ := markersOf(plain)
+	if len(thinned) != 3 {
+		t.Fatalf("markers are at %v, want three", thinned)
+	}
+	for name, f := range map[string]Figure{
+		"featured": featured,
+		"ringed":   Availability{Curve: plain, Annotations: []Annotation{{Crossings: []float64{99.1}}}},
+	} {
+		// Among nines, 0.001 is halfway between the ends of the line.
+		at, _ := markersOf(f)
+		if len(at) != 4 || math.Abs(at[2].y-(at[0].y+at[3].y)/2) > 0.1 {
+			t.Errorf("%s: markers are at %v, want the third of four at half the height", name, at)
+		}
+	}
+}
+
 // A label that states a unit of time gets ticks in that unit.
 func TestStatedUnit(t *testing.T) {
 	for label, want := range map[string]string{

@@ -124,6 +124,12 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	if l.Unit != "" {
 		f.X.Label += ", " + l.Unit
 	}
+	// The search narrows down on the answer, so that is where the points are closest.
+	for _, end := range []*Probe{l.Best, l.Next} {
+		if end != nil {
+			f.Featured = append(f.Featured, end.Value)
+		}
+	}
 	line := &f.Lines[0]
 	isAnyLeftOut := false
 	var gap []plots.Sample // the values left out since the last point: no line may cross them

@@ -51,6 +51,11 @@ func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
 		if gaps := len(f.Lines[0].Points) - len(drawn); gaps != c.gaps {
 			t.Errorf("the line through %v has %d gaps, want %d", drawn, gaps, c.gaps)
 		}
+		for _, end := range []*find.Probe{c.best, c.next} {
+			if end != nil && !slices.Contains(f.Featured, end.Value) {
+				t.Errorf("the answer names %v, but the figure features %v", end.Value, f.Featured)
+			}
+		}
 		if saysSo := strings.Contains(f.Caption, "left out"); !slices.Equal(drawn, c.drawn) || saysSo != (len(drawn) < len(c.probes)) {
 			t.Errorf("drew %v, want %v: %s", drawn, c.drawn, f.Caption)
 		}
