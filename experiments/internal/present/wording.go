@@ -27,8 +27,8 @@ type wording struct{ language.Language }
 // english is for the outputs that have no other language.
 var english wording
 
-// say translates a format and fills its placeholders {1}, {2} and so on. The format must be a string
-// literal, because a test scans the source to check that each one is translated.
+// say translates a format and fills its placeholders {1}, {2} and so on. A test scans the source
+// to check that each format is translated, so one that is no string literal must be added to that test.
 func (w wording) say(format string, values ...string) string { return w.Format(format, values...) }
 
 // quote sets off a name that the user chose, so that it cannot be read as a word of the sentence.

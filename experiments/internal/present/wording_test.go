@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"nines/experiments/internal/answer"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/present/language"
 )
 
@@ -53,6 +54,9 @@ func TestEachTemplateIsTranslated(t *testing.T) {
 	all, values := slices.Concat(templates(t, "."), templates(t, "layout")), strings.Fields("a b c d e f")
 	if !slices.Contains(all, "The design meets its goal of {1}.") {
 		t.Errorf("the templates were not found: %q", all)
+	}
+	for _, e := range []modes.Extent{modes.NoPods, modes.CrowdedPods, modes.OnlyPod, modes.GatheredPods} {
+		all = append(all, e.Template()) // say gets these in a variable
 	}
 	for _, template := range all {
 		if language.Chinese.Format(template, values...) == language.English.Format(template, values...) {

@@ -59,6 +59,12 @@ func TestKindsStateTheirTraits(t *testing.T) {
 		"kind: service, machines: 2, prefer: a":            service + " HasPassiveSite",
 		"kind: service, service: 1ms, autoscale: {max: 9}": service + " HasKubelets FewestPods Shortcuts",
 	}
+	covered := strings.Fields(strings.Join(slices.Collect(maps.Values(cases)), " "))
+	for field := range reflect.TypeFor[traits.Traits]().Fields() {
+		if !slices.Contains(covered, field.Name) {
+			t.Errorf("no case has the trait %s", field.Name)
+		}
+	}
 	for _, settings := range slices.Sorted(maps.Keys(cases)) {
 		file, err := decodeSystem(settings)
 		if err != nil {
