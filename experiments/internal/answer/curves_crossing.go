@@ -124,7 +124,8 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 	}
 	chord := bySecant(from, to)
 	one, last := bySecant(outer[0][0], outer[0][1]), bySecant(outer[len(outer)-1][0], outer[len(outer)-1][1])
-	if bound = nearest(x[to], chord, one, last); (one < chord) == (last < chord) {
+	bound = nearest(x[to], chord, one, last)
+	if (one < chord) == (last < chord) {
 		bound = nearest(x[to], chord, nearest(chord, one, last))
 	}
 	return bound, bound

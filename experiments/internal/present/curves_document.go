@@ -65,10 +65,11 @@ func (c curvesView) document() layout.Document {
 	first := slices.SortedStableFunc(slices.Values(all), goalCrossingFirst)[:min(len(all), curvesShown)]
 	d := c.src.document(c.say("Availability over a year"), c.Stamp, c.Seed)
 	d.Add(v.verdictSection(first, all), layout.Section{Priority: layout.Detail, Blocks: c.src.Pictures})
+	tabled := all // in their own order, unless some must be left out
 	if len(first) < len(all) {
-		all = first
+		tabled = first
 	}
-	d.Add(v.pointsSection(all))
+	d.Add(v.pointsSection(tabled))
 	if c.src.File != nil {
 		// A sweep that is split across computers (shards) stores only the scenario with its defaults written
 		// out, and merging the shards must give the same page.
@@ -235,8 +236,8 @@ func (v curvesPage) assumptionsSection(axes []experiments.Axis) layout.Section {
 		}
 		s.Add(layout.Paragraph(v.say("The study sets {1} to {2}.", axis.Path, v.list(values))))
 	}
-	for _, ofVariant := range grouping.By(v.detailed(), func(p yearView) string { return p.scenario.Name }) {
-		p := ofVariant[0]
+	for _, points := range grouping.By(v.detailed(), func(p yearView) string { return p.scenario.Name }) {
+		p := points[0]
 		s.Add(layout.Heading(v.say("{1}: failure rates and load", p.year.Variant)))
 		s.Add(p.faultsTable(p.scenario), layout.Paragraph(p.neverCrashNote(p.scenario)), p.workloadList(p.scenario))
 	}

@@ -101,7 +101,8 @@ func (c curvesView) lineAnswer(v curve) string {
 	}
 	var years []answer.OneYear
 	for k, p := range v.points {
-		if p.Variant = v.axis.Values[k]; p.Result != nil {
+		if p.Result != nil {
+			p.Variant = v.axis.Values[k]
 			years = append(years, p.OneYear)
 		}
 	}

@@ -104,7 +104,9 @@ func coverageNotes(c *hunt.Coverage) (texts []string) {
 		least = min(least, cmp.Or(r.Judged, least))
 	}
 	if c.Undecided() == "" { // the exact one-sided 95% bound for the invariant that was checked least often
-		texts = append(texts, fmt.Sprintf("This is not a proof: up to %.2g%% of such random schedules may still cause a violation (95%% confidence).", 100*(1-math.Pow(0.05, 1/float64(least)))))
+		const significance = 0.05
+		bound := 1 - math.Pow(significance, 1/float64(least))
+		texts = append(texts, fmt.Sprintf("This is not a proof: up to %.2g%% of such random schedules may still cause a violation (95%% confidence).", 100*bound))
 	}
 	if c.Tactical > 0 {
 		texts = append(texts, words.Count(words.Grouped(c.Tactical), "schedule")+" had a second run, with faults timed to protocol events.")

@@ -228,12 +228,14 @@ func (m *Imported) guessed() (all []string) {
 			key = steps[len(steps)-1]
 		}
 		key = cmp.Or(map[string]string{"replicas": "machines", "brokers": "machines", "open": "rate", "service": "service time"}[key], key)
-		if order = words.Once(order, key); len(steps) > 2 && steps[0] == "systems" {
+		order = words.Once(order, key)
+		if len(steps) > 2 && steps[0] == "systems" {
 			owners[key] = words.Once(owners[key], steps[1])
 		}
 	}
 	for _, key := range order {
-		if all = append(all, key); owners[key] != nil {
+		all = append(all, key)
+		if owners[key] != nil {
 			all[len(all)-1] += " of " + english.upTo(words.Quoted(owners[key]), namesInAside)
 		}
 	}

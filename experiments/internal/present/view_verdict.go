@@ -224,11 +224,7 @@ func (v yearView) causes(priorities causePriorities) (terms layout.Terms) {
 
 // causeSentence states the downtime of a failure mode, and what one occurrence does.
 func (v yearView) causeSentence(m year.Mode) string {
-	name := v.cause(m)
-	if event := v.event(m); event != "" {
-		name = v.say("{1} ({2})", name, event)
-	}
-	text := v.say("{1}: {2}", name, v.minutesAYear(m.BadMinutes))
+	text := v.say("{1}: {2}", v.withDetail(v.cause(m), v.event(m)), v.minutesAYear(m.BadMinutes))
 	if each := v.effect(m).Text; each != "" {
 		text = v.say("{1}; each time, {2}", text, each)
 	}

@@ -24,7 +24,8 @@ func TestNoNewPatterns(t *testing.T) {
 	permitted := make(map[string]int)
 	for line := range strings.Lines(string(text)) {
 		file, number, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if permitted[file], err = strconv.Atoi(number); err != nil {
+		permitted[file], err = strconv.Atoi(number)
+		if err != nil {
 			t.Fatalf("%s: %v", permittedPatterns, err)
 		}
 	}
