@@ -192,7 +192,7 @@ func (c *Climb) measureWarmUp(p *Probe) error {
 		Step:    p.Length / pollsPerRun,
 		Latest:  s.Window.To,
 		Events:  uint64(max(1, c.options.Work/steadyFirst)),
-		For:     func(ahead judge.Prospect) judge.Pending { return p.pendingChange(s, ahead, w.Engine.Now()) },
+		For:     func(ahead judge.Prospect) judge.Pending { return p.pendingChange(s, ahead, w.Engine) },
 	}
 	for i := range s.Faults {
 		if f := &s.Faults[i]; f.IsAlways(s.Window) { // active for the whole run
@@ -239,42 +239,41 @@ func (c *Climb) outlastBurst(p *Probe) {
 }
 
 // pendingChange returns a future change in the pilot run that could still overturn the verdict of
-// p, or the zero value if there is none. Timers count only if they have something to react to. Cold
-// caches and kinds without an Outlook are ignored here; checkRunLength detects them as drift.
+// p, or the zero value if there is none. The warm-up waits only for systems that adapt. Caches and
+// kinds without an Outlook are left to checkRunLength, which detects them as drift. Timers and expiries
+// are judged here, because whether they matter depends on the verdict and on the backlog behind it.
 //
 // An Outlook is a system's own forecast. Its timers run until Until, and state that masks a fault, such
-// as cached values, expires by ExpiresTo. Counting: further requests can change it. Metered: it reacts
-// to the request rate. Short: some of its processes do not serve. InStep: how long the timers that the
-// first requests started, such as TTLs, stay synchronised.
-func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now sim.Time) judge.Pending {
+// as cached values, expires by ExpiresTo. Metered: it reacts to the request rate. Short: some of its
+// processes do not serve. InStep: how long the timers that the first requests started, such as TTLs,
+// stay synchronised.
+func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, e *sim.Engine) judge.Pending {
 	const explainsBacklog = 0.95 // at this utilisation a backlog is plain overload; heuristic
 	faulty := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.IsAlways(s.Window) })
 	missedWithoutFault := p.Status == Missed && !faulty
 	metDespiteFault := p.Status == Met && faulty
+	var warmUp judge.WarmUp
+	var timed judge.Pending // the first timer or expiry that matters
 	for i, system := range s.Systems {
 		if missedWithoutFault && p.coveredByShortcuts(system) {
+			warmUp.Presettled = append(warmUp.Presettled, system.Name)
 			continue
 		}
 		o := ahead.Outlooks[i]
 		unexplainedBacklog := p.backlogIn == system.Name && p.topUtilisation() < explainsBacklog
 		underPressure := faulty || unexplainedBacklog || o.Metered || o.Short
-		timersRun := o.Until > now && o.Until != sim.Never
+		timersRun := o.Until > e.Now() && o.Until != sim.Never
 		backlogMayExpire := unexplainedBacklog && o.ExpiresTo < s.Window.To
 		faultMayBeMasked := metDespiteFault && o.InStep > 0
 		expiryMatters := backlogMayExpire || faultMayBeMasked
 		switch {
-		case o.Counting && o.InStep == 0:
-			return judge.Pending{Cause: judge.Counting, System: system.Name}
 		case timersRun && underPressure:
-			return judge.Pending{Cause: judge.Reacting, System: system.Name, Until: o.Until}
-		case o.ExpiresTo > now && expiryMatters:
-			return judge.Pending{Cause: judge.Expiring, System: system.Name, Until: o.ExpiresTo}
+			timed = cmp.Or(timed, judge.Pending{Cause: judge.Reacting, System: system.Name, Until: o.Until})
+		case o.ExpiresTo > e.Now() && expiryMatters:
+			timed = cmp.Or(timed, judge.Pending{Cause: judge.Expiring, System: system.Name, Until: o.ExpiresTo})
 		}
 	}
-	if pending := ahead.Pending(judge.Counting); s.System(pending.System) == nil { // a fault, or a caller's policy
-		return pending
-	}
-	return judge.Pending{}
+	return cmp.Or(warmUp.Await(ahead, e.Processed()), timed)
 }
 
 // coveredByShortcuts reports whether the slow changes of a system are handled by shortcuts. A probe

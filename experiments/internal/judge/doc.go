@@ -17,7 +17,8 @@
 // # Steady state
 //
 // [Look] asks every system what can still change without a new fault, and [Settle] runs the
-// simulation until nothing can. [Equals] groups the machines whose failures have the same effect.
+// simulation until nothing can. [WarmUp.Await] says which of these changes a warm-up must wait for.
+// [Equals] groups the machines whose failures have the same effect.
 //
 // # Glossary
 //

@@ -64,6 +64,10 @@ type Prospect struct {
 	Silent              []string              // the systems that cannot tell
 
 	pending [Silent + 1]Pending // for each cause, the change that ends last
+
+	// These divide the Counting systems between them; see noteCounting.
+	adapting []string
+	ageing   Pending
 }
 
 // Look asks the systems and the active faults what can still change. changed is when a fault last
@@ -86,7 +90,7 @@ func Look(w *experiments.World, changed sim.Time, inForce ...*experiments.Fault)
 	}
 	if expired := p.ExpiresTo; expired > 0 && expired <= now { // an expiry is itself a change that starts timers
 		for i, o := range w.Outlooks(expired) {
-			p.add(name(i), experiments.Outlook{Until: o.Until, Counting: o.Counting, Cycle: o.Cycle}, now)
+			p.add(name(i), experiments.Outlook{Until: o.Until, Counting: o.Counting, Cycle: o.Cycle, InStep: o.InStep}, now)
 		}
 	}
 	return p
@@ -109,6 +113,7 @@ func (p *Prospect) add(system string, o experiments.Outlook, now sim.Time) {
 	note(Reacting, o.Until > now, o.Until)
 	note(Expiring, o.ExpiresTo > now, o.ExpiresTo)
 	note(Warming, o.Cold > 0, 0)
+	p.noteCounting(system, o)
 	p.Outlook = p.Join(o)
 }
 

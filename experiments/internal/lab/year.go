@@ -193,7 +193,9 @@ func (y *Year) run(trial *experiments.Scenario, o sim.Options) (*experiments.Obs
 		return nil, err
 	}
 	ahead := judge.Look(w, fault.At, fault)
-	isSteady := ahead.Pending(judge.Silent, judge.Counting, judge.Reacting).Cause == judge.Settled
+	// The arithmetic has no interval that could take up a doubt, so no change is given up on.
+	limits := judge.WarmUp{Silent: judge.Unlimited, Ageing: judge.Unlimited, Timers: judge.Unlimited, Cold: judge.Unlimited}
+	isSteady := limits.Await(ahead, w.Engine.Processed()).Cause == judge.Settled
 	if !isSteady || !y.canExtrapolate(trial, ahead) {
 		return nil, errUnsteady
 	}
@@ -205,6 +207,7 @@ func (y *Year) run(trial *experiments.Scenario, o sim.Options) (*experiments.Obs
 
 // canExtrapolate reports whether the steady state of a trial also holds for faults as long as those
 // of the schedules. Such a fault must end after the system has reacted, and before anything expires.
+// No warm-up can settle this, because it is about times that the trial never reaches.
 func (y *Year) canExtrapolate(trial *experiments.Scenario, ahead judge.Prospect) bool {
 	expires := ahead.Pending(judge.Expiring).Cause != judge.Settled
 	for _, s := range y.Schedules {

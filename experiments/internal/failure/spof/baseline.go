@@ -23,14 +23,12 @@ import (
 // and can reduce its load.
 //
 // An Outlook is a system's forecast of what can still change, and a Prospect combines those of all
-// systems. Counting: further requests can change it. Reacting: timers run. Warming: a cache fills.
-// Silent: it cannot tell. Metered: it reacts to the request rate. InStep: how long the timers that the
-// first requests started, such as TTLs, stay synchronised.
+// systems. Counting: further requests can change it. InStep: how long the timers that the first
+// requests started, such as TTLs, stay synchronised.
 
 // Simulation limits of the warm-up. They are heuristics, and small because every run repeats the warm-up.
 const (
-	timerEventsMax = 5000    // events spent waiting for initial timers and cold caches
-	cacheEventsMax = 250_000 // events spent waiting for cached values to reach their steady-state age
+	timerEventsMax = 5000 // events spent waiting for initial timers and cold caches
 
 	warmUpMin      = 3 * time.Second
 	timerWarmUpMax = 30 * time.Second // initial timers are not awaited beyond this
@@ -53,13 +51,13 @@ func (s *Study) warmUp() (whyUndecided string, err error) {
 	// For selects the change to wait for. eventsUsual is the size of an affordable run.
 	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, warmUpMax)), Events: s.limitUnlessWatching(eventsUsual), For: func(p judge.Prospect) judge.Pending {
 		s.usuallyWaiting = p.Waiting // queued requests
-		if e.Now() < sim.Time(timerWarmUpMax) && e.Processed() < timerEventsMax {
-			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
+		// The age of cached values cannot change an outcome, because each run waits until all values that
+		// mask the crash have expired.
+		limits := judge.WarmUp{Ageing: judge.CacheEventsMax}
+		if e.Now() < sim.Time(timerWarmUpMax) {
+			limits.Timers, limits.Cold = timerEventsMax, timerEventsMax
 		}
-		if e.Processed()-autoscalingEvents >= cacheEventsMax && !slices.ContainsFunc(p.Outlooks, adapts) {
-			return judge.Pending{}
-		}
-		return p.Pending(judge.Counting)
+		return limits.Await(p, e.Processed()-autoscalingEvents)
 	}}
 	_, pending, err := judge.Settle(w.world, wait)
 	if err != nil {
@@ -78,11 +76,6 @@ func (s *Study) warmUp() (whyUndecided string, err error) {
 	eventRate, requestRate := max(1, float64(e.Processed()-autoscalingEvents))/loaded, max(1, sent)/loaded
 	return cmp.Or(s.setTimes(eventRate, requestRate), whyUndecided), err
 }
-
-// adapts reports whether further requests would change a system in some way other than ageing its cached
-// values. Their age cannot change an outcome, because each run waits until all values that mask the crash
-// have expired.
-func adapts(o experiments.Outlook) bool { return o.Counting && (o.InStep == 0 || o.Metered) }
 
 // delayLoads saves events by starting the workloads shortly before the crash instead of at time zero. That
 // is safe only for nearly idle stateless services, whose only state is their in-flight requests. Their
@@ -122,11 +115,14 @@ func (s *Study) delayLoads(warm *trackedWorld) error {
 func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
 	w := s.newWorld(*s.stage, firstRun)
 	defer w.close()
+	// Timers are left out, because they run without any request.
+	limits := judge.WarmUp{Silent: judge.Unlimited, Ageing: judge.Unlimited, Cold: judge.Unlimited}
 	for at := first; at < s.crashAt; at *= 2 {
 		if err := w.advanceTo(sim.Time(at)); err != nil {
 			return false, err
 		}
-		if o := judge.Look(w.world, sim.Start); o.InStep > 0 || o.Pending(judge.Silent, judge.Counting, judge.Warming).Cause != judge.Settled {
+		ahead := judge.Look(w.world, sim.Start)
+		if ahead.InStep > 0 || limits.Await(ahead, w.world.Engine.Processed()).Cause != judge.Settled {
 			return true, nil
 		}
 	}
@@ -164,6 +160,8 @@ func (s *Study) setTimes(events, requests float64) (whyUndecided string) {
 // awaitSteadyBaseline postpones the crash, doubling the warm-up, until the baseline is in a steady state: its error
 // rate no longer falls and no backlog grows. Long jobs need this, because they look like a growing backlog
 // until the first ones finish. It returns the baseline's work after that time.
+//
+// The warm-up asks the systems. This asks whether each request class is fit to be compared with a run.
 func (s *Study) awaitSteadyBaseline() (flows, error) {
 	w := s.baselines[0]
 	for at := s.crashAt - s.autoscalingTime; ; at *= 2 {

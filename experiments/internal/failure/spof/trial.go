@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/verdicts/caveat"
@@ -68,13 +69,13 @@ type pairedRun struct {
 	// reacted is the time since which no reaction (such as a failover) has been pending. expired is the
 	// time since which no expiry (such as a cache TTL) has been pending either. Both start as sim.Never.
 	reacted, expired    sim.Time
-	relapses            int         // how often a reaction was pending again
-	warmUpEvents        uint64      // events before the loss
-	queuesAboveBaseline bool        // clearly more requests are queued than in the baseline
-	waiting             int64       // queued requests at the last check
-	podsWereMissing     bool        // pods were missing at some check
-	leak                trial.Leak  // a resource, such as threads, that hung requests may exhaust
-	verdict             spanVerdict // the latest verdict
+	relapses            int          // how often a reaction was pending again
+	warmUpEvents        uint64       // events before the loss
+	queuesAboveBaseline bool         // clearly more requests are queued than in the baseline
+	queue               steady.Queue // the queued requests beyond what is normal in the baseline
+	podsWereMissing     bool         // pods were missing at some check
+	leak                trial.Leak   // a resource, such as threads, that hung requests may exhaust
+	verdict             spanVerdict  // the latest verdict
 }
 
 func (p *pairedRun) now() sim.Time         { return p.run.world.Engine.Now() }
@@ -284,7 +285,8 @@ func (p *pairedRun) enough(prospect judge.Prospect) bool {
 }
 
 // pending returns the reaction (such as a failover) and the expiry (such as a cache TTL) that the run must
-// still wait for. It updates p.reacted and p.expired.
+// still wait for. It updates p.reacted and p.expired. This is no warm-up: it dates the steady state after
+// the crash, from which the run is compared with its baseline.
 func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
 	w, now := p.run.world, p.now()
 	reaction = prospect.Pending(judge.Reacting, judge.Counting)
@@ -293,7 +295,11 @@ func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pen
 	if loopsForever && p.assess(sim.Time(p.crashAt+p.length()/transientDivisor)).Outcome == Stops {
 		reaction = judge.Pending{} // a crash loop never settles, and the outage has lasted many cycles
 	}
-	if p.catchesUp(prospect.Waiting) && reaction.Cause == judge.Settled {
+	// Timeouts in a draining queue are temporary, so the run waits for it while that is affordable.
+	const shortestStep = time.Second // of judge.Settle
+	p.queue.Note(max(0, prospect.Waiting-2*p.usuallyWaiting), now)
+	awaitsQueue := p.queue.Drains(now, shortestStep) && !p.spentShareOf(studyEventsCareful)
+	if awaitsQueue && reaction.Cause == judge.Settled {
 		reaction = judge.Pending{Cause: judge.Counting}
 	}
 	for _, system := range prospect.Silent {
@@ -326,18 +332,6 @@ func (p *pairedRun) pending(prospect judge.Prospect) (reaction, expiry judge.Pen
 		p.expired = sim.Never
 	}
 	return reaction, expiry
-}
-
-// catchesUp reports whether a long queue has shrunk since the previous call. Timeouts in a draining queue
-// are temporary, so the run should wait for it.
-func (p *pairedRun) catchesUp(waiting int64) bool {
-	const (
-		long     = 100  // requests; far more than queue by chance at a machine that keeps up
-		progress = 0.98 // the queue must shrink by 2% (a heuristic)
-	)
-	before := p.waiting
-	p.waiting = waiting
-	return before > long+2*p.usuallyWaiting && float64(waiting) < progress*float64(before) && !p.spentShareOf(studyEventsCareful)
 }
 
 // steadyFrom returns when the steady state begins: one deadline after the systems settled, and never

@@ -149,7 +149,8 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	w.rampUp(ramp)
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(warmUpTurns*w.turn(), steady.Span(warmUpRequests/s.rate)))
-	filling := false
+	// Timers have had their time in open. Only a system that fails by itself gives them more to react to.
+	limits, filling := judge.WarmUp{Ageing: judge.Unlimited, Cold: judge.Unlimited}, false
 	if w.prospect(w.changed).Metered {
 		least = max(least, s.Watch)
 	}
@@ -160,9 +161,10 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 			n.leadIn = p.seen.Since
 		}
 		filling = o.Cold > 0 || o.Counting && o.InStep > 0
-		// Only a system that fails by itself has anything to react to.
-		settled := p.seen.Latest.Like(p.seen.Before) && o.Pending(judge.Counting, judge.Warming).Cause == judge.Settled && (p.seen.All.Bad == 0 || p.seen.Since >= s.reacts)
-		if p.seen.Since >= least && (settled || w.events()-p.from > s.warmUpWork(o)) {
+		spent := w.events() - p.from
+		hasReacted := p.seen.All.Bad == 0 || p.seen.Since >= s.reacts
+		settled := limits.Await(*o, uint64(spent)).Cause == judge.Settled && hasReacted && p.seen.Latest.Like(p.seen.Before)
+		if p.seen.Since >= least && (settled || spent > s.warmUpWork(o)) {
 			if filling {
 				n.leadIn = p.seen.Since
 			}
@@ -172,10 +174,9 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	// The last window has shown that the one before it was normal already.
 	n.warmUp, n.cold = max(least, p.seen.Backlogs.PreviousAt(), n.leadIn), p.outlook.Cold
 	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
-		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
 		began := w.now()
-		_, settled := w.settle(s.Work/scalingPart, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
-		if n.unsettled = !settled; settled {
+		n.unsettled = !p.warmAutoscalers()
+		if !n.unsettled {
 			n.warmUp = p.seen.Since + w.now().Sub(began)
 		}
 	}
@@ -209,6 +210,15 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	return n, err
 }
 
+// warmAutoscalers prolongs a warm-up, and tells whether they have settled. An autoscaler takes minutes
+// at any load, and nothing can be decided before it is done.
+func (p *phase) warmAutoscalers() (settled bool) {
+	limits := judge.WarmUp{Ageing: judge.Unlimited, Timers: judge.Unlimited}
+	pending := func(o judge.Prospect) judge.Pending { return limits.Await(o, uint64(p.events()-p.from)) }
+	_, settled = p.settle(p.stage.Work/scalingPart, pending)
+	return settled
+}
+
 // baseline returns for how long a trial without a fault counts requests.
 func (s *Stage) baseline() time.Duration { return max(baselineWindows*s.shortest, s.warmUp) }
 
@@ -218,9 +228,8 @@ const baselineWindows = 10
 // warmUpWork returns what a warm-up may take, because each trial pays for it again. A cache that
 // is still cold leaves only a doubt about the lower bound, which a patient trial can take away.
 func (s *Stage) warmUpWork(o *judge.Prospect) int64 {
-	const forCaches = 250_000 // events
 	if onlyCaches := o.InStep > 0 && !o.Metered || o.Cold > 0 && !o.Counting; onlyCaches {
-		return min(s.allowance, forCaches)
+		return min(s.allowance, judge.CacheEventsMax)
 	}
 	return s.allowance
 }
