@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/plan"
 	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
@@ -22,7 +23,8 @@ type archive struct {
 	anyLaw   map[lawOf][]worldOf       // the longest of these lists for each mode and group
 	stresses map[uint64][]trial.Stress // by the world of their model
 	latest   map[worldOf]trial.Trial
-	erratic  map[string]bool // by the ID of a mode, because that holds whatever its law
+	soaks    map[string][]estimate.Soak // by the ID of a mode
+	erratic  map[string]bool            // by the ID of a mode, because that holds whatever its law
 }
 
 // lawOf tells samples apart that are no equally good draws.
@@ -41,7 +43,7 @@ type worldOf struct {
 
 func newArchive(shared bool) *archive {
 	return &archive{
-		shared: shared, numbered: make(map[string]int), erratic: make(map[string]bool),
+		shared: shared, numbered: make(map[string]int), erratic: make(map[string]bool), soaks: make(map[string][]estimate.Soak),
 		samples: make(map[lawOf][]worldOf), anyLaw: make(map[lawOf][]worldOf),
 		stresses: make(map[uint64][]trial.Stress), latest: make(map[worldOf]trial.Trial),
 	}
@@ -93,6 +95,10 @@ func (a *archive) store(j *job) {
 	if j.Action == plan.Sample && !j.lengthened {
 		a.numbered[j.Row.ID()] = j.number + 1
 	}
+	if j.Action == plan.Soak {
+		a.soaks[j.Row.ID()] = append(a.soaks[j.Row.ID()], estimate.Soak{Trial: j.Trial, Group: j.Group})
+		return
+	}
 	if !a.shared || j.Action == plan.Repeat && j.TooLarge() {
 		return
 	}
@@ -111,6 +117,16 @@ func (a *archive) store(j *job) {
 	}
 }
 
+// soaksFor returns those that speak for a row. Harm may depend on how long a fault has lasted, so a soak of
+// another repair time does only if it has found none.
+func (a *archive) soaksFor(r *estimate.Row) []estimate.Soak {
+	return slices.DeleteFunc(slices.Clone(a.soaks[r.ID()]), func(s estimate.Soak) bool {
+		sameLaw := r.Any(func(own *estimate.Sample) bool { return own.Law() == s.Law() })
+		harmless := !slices.ContainsFunc(s.Harms(), func(h ledger.Harm) bool { return h.Seconds > 0 })
+		return !sameLaw && !harmless
+	})
+}
+
 // takeArchived adds all that the archive has for the study. A group stops at its first incident
 // that nobody has simulated, because leaving that out would bias it.
 func (s *Study) takeArchived() {
@@ -127,6 +143,7 @@ func (s *Study) takeArchived() {
 				take(plan.Step{Action: plan.Sample, Row: r, Group: g})
 			}
 		}
+		r.Soaks = s.trials.soaksFor(r)
 		for i := range r.Samples {
 			take(plan.Step{Action: plan.Repeat, Row: r, Model: i, Effort: r.Samples[i].Effort})
 			for _, stress := range s.trials.stresses[r.Samples[i].Replication] {

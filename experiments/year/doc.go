@@ -4,7 +4,7 @@
 // changes. So year does what a reliability engineer does: it lists the ways in which the system
 // fails, and multiplies how often, how long and how badly. Only the third factor is simulated.
 //
-// This package is the front of four in experiments/internal/failure, which pass plain values:
+// This package is the front of those in experiments/internal/failure. The main four pass plain values:
 //
 //	modes ──incident──→ trial ──response──→ estimate ──doubts──→ plan
 //	  ↑                   ↑                                        │
@@ -27,13 +27,14 @@
 //
 // No trial begins when the budget is used up, and no run takes more than a third of it. A first
 // estimate may take [WorkMin] whatever the budget. If the budget cannot buy two short trials of
-// each risk, New refuses at once and says what it needs.
+// each risk, New refuses at once and says what it needs. The soaks that precede "met" come on top.
 //
 // # Glossary
 //
 //   - risk: a fault that has a rate.
 //   - mode: a risk on one class of machines, or faults that meet.
 //   - trial, or episode: the simulation of one incident, until the system is quiet again.
+//   - soak: a long trial that holds one state at the real load.
 //   - bad minute: a minute of downtime. All requests fail in it, or half of them in two.
 //   - budget: of a result, the downtime that the goal allows. Of a study, simulated events.
 //   - collapse: an overload that outlasts its cause.

@@ -14,6 +14,7 @@ import (
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/platform/parallel"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // job is a step of a plan on its way.
@@ -29,10 +30,13 @@ type job struct {
 
 // jobsOf gives the steps their incidents and worlds.
 func (s *Study) jobsOf(steps []plan.Step) (jobs []job) {
-	drawn, taken := make(map[*estimate.Row]int), maps.Clone(s.taken)
+	drawn, held, taken := make(map[*estimate.Row]int), make(map[*estimate.Row]int), maps.Clone(s.taken)
 	for _, step := range steps {
 		j, r := job{Step: step}, step.Row
 		switch {
+		case step.Action == plan.Soak:
+			j.Spec = step.Hold(len(s.trials.soaks[r.ID()]) + held[r])
+			held[r]++
 		case step.Action != plan.Sample:
 			j.Spec = step.Again()
 			j.archived = s.trials.recall(&j.Trial)
@@ -104,7 +108,7 @@ func (s *Study) run(j *job) (trial.Trial, error) {
 func (s *Study) together(jobs []job) int64 {
 	largest := s.stage.Costs().Trial
 	for i := range jobs {
-		largest = max(largest, jobs[i].Spec.Patience)
+		largest = max(largest, jobs[i].Spec.Patience, dist.Saturate(s.stage.Costs().PerSecond*jobs[i].Step.Soak.Length.Seconds()))
 	}
 	return min(int64(s.Workers), max(2, steady.WaitMax/max(1, largest)))
 }

@@ -72,6 +72,7 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 		if seconds += own; len(l.Samples) > 0 && l.Class != nil {
 			tried, failing = tried+own, failing+float64(own*l.ErrorRate())
 		}
+		m.Soaked = stats.Round(m.Soaked + l.Held().Seconds())
 		for i := range l.Samples {
 			m.LostIn = append(m.LostIn, l.Samples[i].LostIn...)
 		}

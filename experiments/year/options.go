@@ -42,6 +42,11 @@ type Options struct {
 	// Watch is for how long at least each change is followed at the full load. A kind that is
 	// not [experiments.Settling] is taken to have settled by then. 0: it never settles during a fault.
 	Watch time.Duration
+	// Soak is for how long at least each state is held at the real load before a goal is called met: the time
+	// without faults, and each failure mode that could exhaust the error budget. That is also done without a
+	// goal. With 0, the holds take half as much as Work, and at most five seconds. If Work is 0 too, Refine
+	// takes its argument for it. Soaks do not count as Work.
+	Soak time.Duration
 
 	Workers     int         // episodes at a time; 0: one a core; changes no result
 	Progress    func(int64) // hears of the work done so far, from any goroutine; may be nil

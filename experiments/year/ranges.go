@@ -95,6 +95,7 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 	}
 	o, before := g.study.Options, g.study.Work()+g.done
 	o.Rules, o.Work = nil, min(max(g.each, g.study.stage.Costs().Least), g.limit-g.done)
+	o.Soak = 0 // the user's is for the verdict itself
 	if o.Progress != nil {
 		o.Progress = func(done int64) { g.study.Progress(before + done) }
 	}

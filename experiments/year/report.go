@@ -31,6 +31,7 @@ func (s *Study) Result(confidence float64) *Result {
 		}
 		r.Met, r.Missed, r.WorkToDecide, r.Advice = work.Met, work.Missed, work.WorkToDecide, work.Advice
 	}
+	s.withholdUnsoaked(r, s.ofGoal()...)
 	differences := s.differences(r)
 	r.Differences = differences.Strings()
 	_, stocks := s.evidence.Stocks()
@@ -81,6 +82,7 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 		r.Modes = append(r.Modes, m)
 	}
 	nameModes(r.Modes)
+	r.Soak = soakOf(r.Modes, s.soaked)
 	r.Remarks = append(r.Remarks, collapses(r.Modes).Strings()...)
 	if goal > 0 && !r.Met && !r.Missed {
 		work, why := s.toDecide(e, r.Budget, confidence)
@@ -95,6 +97,21 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 	}
 	r.Skipped = stats.Round(r.Skipped)
 	return r
+}
+
+// Audit returns the terms of the interval and the ledgers of the trials, for each mode of the judged result whose
+// name is wanted. A mode has several if its short and its long faults were tried apart.
+func (s *Study) Audit(wanted func(name string) bool) (all []estimate.Audit) {
+	e := s.judged()
+	named := s.result(e, s.Goal, stats.Confidence).Modes
+	for i, lines := range gather(e.Lines, culpritOf) {
+		for _, l := range lines {
+			if wanted(named[i].Name) {
+				all = append(all, l.Audit(named[i].Name))
+			}
+		}
+	}
+	return all
 }
 
 // gather returns the lines that have the same key, the most costly first.

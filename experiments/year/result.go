@@ -36,6 +36,8 @@ type Result struct {
 	Met    bool `json:"met"`
 	Missed bool `json:"missed"`
 
+	Soak *Soak `json:"soak,omitempty"` // nil if there was none; no goal is met without one
+
 	// NoAllClear says in a clause why neither the goal nor a rule can be met, whatever the numbers
 	// are: the scenario has missing-calls. They can still be missed.
 	NoAllClear string `json:"noAllClear,omitempty"`
@@ -130,6 +132,8 @@ type Mode struct {
 	Tried   bool    `json:"tried"`
 	Seconds float64 `json:"seconds"` // that its faults last, on average
 	Failing float64 `json:"failing"` // the share of the requests, once the systems have reacted; 0 for a meeting
+
+	Soaked float64 `json:"soakedSeconds,omitempty"` // for which its lasting state was held at the real load
 
 	// SinglePoints names the machines that are single points of failure although they are not Sole, such as
 	// the node that runs the only database. The value is the share of requests that fail until the repair.

@@ -60,6 +60,7 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 		return Rule{Text: x.Text, Why: "It has no value without a fault.", Final: true}
 	}
 	r := s.result(v, p.Goal, confidence)
+	s.withholdUnsoaked(r, v)
 	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: reported(p, r.Availability), Episodes: r.Episodes, Why: r.Advice, Final: r.Hopeless()}
 	rule.Limit = stats.Round(reported(p, Estimate{Value: p.Goal}).Value)
 	if unit := x.Expression.Unit(); unit == experiments.Average || unit == experiments.PerOperation {

@@ -27,14 +27,18 @@ type Study struct {
 	drawn    int64 // incidents by which modes was extended
 	ofShares bool  // its Rules are to be estimated, and not judged
 
-	done   *atomic.Int64 // work, of all points of a sweep
-	points int64         // of its sweep; 1 without any
-	trials *archive
-	taken  map[lawOf]int // from the archive
+	done     *atomic.Int64 // work, of all points of a sweep
+	soaked   int64         // work on top of that
+	budgeted bool          // the caller has set Options.Work
+	asked    int64         // if not, the most work that Refine was asked for, which then limits the soaks
+	points   int64         // of its sweep; 1 without any
+	trials   *archive
+	taken    map[lawOf]int // from the archive
 }
 
-// New makes a first, rough estimate. The error is a Refusal if the scenario has no year, and also
-// a *Shortfall if it has none within the budget. After sim.ErrInterrupted there may be a study, too.
+// New makes a first, rough estimate, which has had no soak and so meets no goal yet. The error is a
+// Refusal if the scenario has no year, and also a *Shortfall if it has none within the budget. After
+// sim.ErrInterrupted there may be a study, too.
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 	s, err := prepare(scenario, o, new(atomic.Int64))
 	if err == nil {
@@ -45,8 +49,9 @@ func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 	}
 	// Where trials are cheap, even a first estimate has a dozen of each mode.
 	const cheapTrials = 12
-	if err = s.start(newArchive(false)); err == nil {
-		err = s.refine(min(WorkMin/2, cheapTrials*s.Work()), s.goal())
+	err = s.start(newArchive(false))
+	for work := min(WorkMin/2, cheapTrials*s.Work()); s.Work() < nearly(work) && err == nil; {
+		err = s.round(s.goal(), work)
 	}
 	s.Preview = nil // the studies of its ranges inherit the options
 	if _, refused := errors.AsType[Refusal](err); refused {
@@ -58,7 +63,7 @@ func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 // prepare reads the loads and the risks of a scenario.
 func prepare(scenario *experiments.Scenario, o Options, done *atomic.Int64) (s *Study, err error) {
 	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
-	s = &Study{Options: o, done: done, points: 1, taken: make(map[lawOf]int)}
+	s = &Study{Options: o, done: done, budgeted: o.Work > 0, points: 1, taken: make(map[lawOf]int)}
 	s.stage, err = trial.NewStage(scenario, trial.Options{
 		Loads: o.Loads, Rules: o.Rules, Seed: o.Seed, Rescue: o.Rescue, Watch: o.Watch,
 		Work: o.Work, Memory: o.Memory, Workers: o.Workers, Did: s.did, Interrupted: func() bool { return s.stopped() != nil },
@@ -125,16 +130,27 @@ func (s *Study) tell(done int64) {
 }
 
 // Refine goes on until the study has done about so much work in all. It begins no trial after
-// that. After an error the study has what its finished trials have found.
-func (s *Study) Refine(work int64) error { return s.refine(work, s.goal()) }
-
-func (s *Study) refine(work int64, goal plan.Goal) (err error) {
+// that. The soaks that a "met" needs come on top; see Options.Soak. After an error the study has what
+// its finished trials have found.
+func (s *Study) Refine(work int64) error {
 	s.Options.Work = max(s.Options.Work, work)
 	s.stage.Work = s.Options.Work
+	if !s.budgeted {
+		s.asked = max(s.asked, work, 1)
+	}
+	err := s.soak()
 	for s.Work() < nearly(work) && err == nil {
-		err = s.round(goal, s.Work()/roundsPerDoubling, work)
+		err = s.roundAndSoak(s.goal(), work)
 	}
 	return err
+}
+
+// roundAndSoak is a round, and the soaks that are due after it.
+func (s *Study) roundAndSoak(goal plan.Goal, limit int64) error {
+	if err := s.round(goal, limit); err != nil {
+		return err
+	}
+	return s.soak()
 }
 
 // roundsPerDoubling of the work keep the choice of trials up to date, and the workers busy.
@@ -151,6 +167,8 @@ func (s *Study) Conclude(interim func()) (err error) {
 	// A second or two cost nobody anything, and give a small system a far better estimate.
 	const cheap, cheapWidth = 3 * WorkMin, 0.1
 	nextLook, looks := min(budget, WorkMin), plan.Looks
+	s.budgeted, s.asked = true, 0
+	err = s.soak()
 	for s.Work() < nearly(budget) && err == nil && s.judges() && !s.givesUp(0) {
 		wanted := s.goal()
 		if s.Work() < cheap {
@@ -167,7 +185,7 @@ func (s *Study) Conclude(interim func()) (err error) {
 		if interim != nil {
 			interim()
 		}
-		err = s.round(wanted, s.Work()/roundsPerDoubling, budget)
+		err = s.roundAndSoak(wanted, budget)
 	}
 	return err
 }
@@ -191,13 +209,13 @@ func (s *Study) attainable(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 	return e, goal
 }
 
-// round does about so much of the work that matters most, and begins none beyond a limit. It
+// round does some of the work that matters most, and begins none beyond a limit. It
 // always does some, or takes a trial from the archive, so a loop over rounds ends.
-func (s *Study) round(goal plan.Goal, work, limit int64) error {
+func (s *Study) round(goal plan.Goal, limit int64) error {
 	if err := s.stopped(); err != nil {
 		return err
 	}
-	next := s.planner(s.focus(goal)).Next(min(work, limit-s.Work()))
+	next := s.planner(s.focus(goal)).Next(min(s.Work()/roundsPerDoubling, limit-s.Work()))
 	err := s.execute(next.Steps, limit)
 	if next.Incidents > 0 && err == nil {
 		s.extend(next.Incidents)
@@ -206,7 +224,7 @@ func (s *Study) round(goal plan.Goal, work, limit int64) error {
 }
 
 func (s *Study) planner(e *estimate.Estimate, goal plan.Goal) plan.Planner {
-	return plan.Planner{Estimate: e, Goal: goal, Costs: s.stage.Costs(), Drawn: s.drawn}
+	return plan.Planner{Estimate: e, Goal: goal, Costs: s.stage.Costs(), Soaking: s.soaking(), Drawn: s.drawn}
 }
 
 // allowed returns the downtime that a goal allows in a year; 0 without one.
@@ -217,12 +235,14 @@ func allowed(goal float64) float64 {
 	return stats.Round((1 - goal) * Minutes)
 }
 
+// fourNines stand in for a goal where there is none.
+const fourNines = 0.9999
+
 // goalOf returns what is wanted of a share. The rates are guesses, so more precision would be idle.
 func goalOf(share float64) plan.Goal {
 	const (
 		precision = 0.25
-		width     = 0.2    // of the allowed downtime
-		fourNines = 0.9999 // stand in for a goal
+		width     = 0.2 // of the allowed downtime
 	)
 	return plan.Goal{Allowed: allowed(share), Precision: precision, Width: float64(width * allowed(cmp.Or(share, fourNines)))}
 }

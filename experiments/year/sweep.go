@@ -95,6 +95,9 @@ type sweep struct {
 func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, error) {
 	w := &sweep{Options: o, points: make([]Point, len(scenarios)), archives: make(map[string]*archive)}
 	err := w.run(scenarios, spend)
+	if err == nil {
+		err = w.soakAll()
+	}
 	if err != nil && !errors.Is(err, sim.ErrInterrupted) {
 		return nil, err
 	}
@@ -112,7 +115,7 @@ func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 	}
 	// A curve needs narrow intervals first, because a verdict near the goal could take all of the
 	// work. Far within the goal and within four nines, half a nine is narrow enough.
-	const precision, fourNines, width = 0.145, 0.9999, 0.05
+	const precision, width = 0.145, 0.05
 	curve := plan.Goal{Thorough: true, HalfNine: true, Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
 	if err := w.refine(w.Work/3*2, curve, false); err != nil {
 		return err
@@ -252,7 +255,7 @@ func (w *sweep) serve(t *turn, limit int64, goal plan.Goal, all bool) (done bool
 			t.nextLook = before + before/roundsPerDoubling
 		}
 	}
-	err = s.round(goal, before/roundsPerDoubling, limit)
+	err = s.roundAndSoak(goal, limit)
 	t.paid += s.Work() - before
 	return false, err
 }
@@ -278,4 +281,32 @@ func (w *sweep) shareAll() error {
 		}
 	}
 	return nil
+}
+
+// soakAll makes the soaks that some points still lack. Each takes those of the others first.
+func (w *sweep) soakAll() error {
+	for before := int64(-1); before != w.soaks(); {
+		before = w.soaks()
+		for i, p := range w.points {
+			if p.Study == nil {
+				continue
+			}
+			p.Study.takeArchived()
+			if err := w.note(i, p.Study.soak()); err != nil {
+				return err
+			}
+		}
+	}
+	w.noteImprecisions()
+	return nil
+}
+
+// soaks counts those of all points.
+func (w *sweep) soaks() (count int64) {
+	for _, a := range w.archives {
+		for _, some := range a.soaks {
+			count += int64(len(some))
+		}
+	}
+	return count
 }

@@ -186,6 +186,9 @@ func TestAKindWithoutAnOutlook(t *testing.T) {
 		s := scenario(t, single, "systems.idle={kind: service}", "faults.wear={crash: idle, repair: 30h}")
 		s.Systems[0].Options = silent{s.Systems[0].Options}
 		study, err := year.New(s, year.Options{Goal: 0.999, Watch: watch, Work: year.WorkPerSecond})
+		if err == nil {
+			err = study.Refine(0) // only the soak
+		}
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -332,6 +332,9 @@ func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
 		s := scenario(t, single, "systems={web: {service: 100ms}, idle: {kind: service}}", "faults.wear={crash: idle, life: exponential(1d), repair: 1s}",
 			"load.users={arrivals: constant, timeout: 500ms, deadline: 3s, retry: {backoff: none, times: "+c.retries+"}}")
 		study, err := year.New(s, year.Options{Goal: 0.998, Rescue: c.rescue})
+		if err == nil {
+			err = study.Refine(0) // only the soak
+		}
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -27,18 +27,14 @@ const (
 // divisorMin stands in for a divisor of 0.
 const divisorMin = 1e-9
 
-// boundUntried takes a mode without samples as wholly bad.
-func (l *Line) boundUntried() {
-	l.Untried, l.Needed = l.minutes(l.Often.Exposure), 1
-	l.Lacking, _ = l.Groups()
-	for g := range l.Lacking {
-		l.Lacking[g] = float64(l.Lacking[g] * l.Untried)
+// uncountedIncidents bounds those that the calendar may have lacked of a mode without samples. Like every
+// part of Above, this is a 95% bound at any confidence level of the interval.
+func (l *Line) uncountedIncidents() float64 {
+	if !l.rateIsSampled() {
+		return 0
 	}
-	if l.rateIsSampled() {
-		// Like every part of Above, this is a 95% bound at any confidence level of the interval.
-		moreIncidents := float64(l.Untried * countMargin(l.Often.RateError, StandardErrors))
-		l.Above = Hypot(moreIncidents, l.minutes(StandardErrors*l.Often.LengthError))
-	}
+	more := float64(l.minutes(l.Often.Exposure) * countMargin(l.Often.RateError, StandardErrors))
+	return Hypot(more, l.minutes(StandardErrors*l.Often.LengthError))
 }
 
 // rateIsSampled reports whether its frequency was counted in the random fault schedule, which may have had
@@ -53,17 +49,31 @@ func countMargin(relativeError, standardErrors float64) float64 {
 	return float64(2 * half * (half + Hypot(1, half)))
 }
 
-// boundLengths takes as wholly bad the groups of targets without a sample, and the time by which
-// faults outlast those of the samples.
-func (l *Line) boundLengths() {
+// untriedGroups returns the share of the incidents whose group has no sample, and how many of these may be
+// unlike the others. Groups are tried in a random order, so not all of many can differ.
+func (l *Line) untriedGroups() (missing, unlike float64) {
 	shares, counts := l.Groups()
-	var missing, tried float64
+	var tried float64
 	for g, share := range shares {
 		missing, tried = missing+float64(oneIf(counts[g] == 0)*share), tried+oneIf(counts[g] > 0)
 	}
-	// Groups are tried in a random order, so not all of many others can differ.
-	unlike := min(1, UnseenIn(tried)/max(missing, divisorMin))
-	l.Guessed, l.Lacking = float64(unlike*missing*max(0, l.Minutes)), make([]float64, len(shares))
+	return missing, min(1, UnseenIn(tried)/max(missing, divisorMin))
+}
+
+// lackingByGroup returns the minutes of each that no trial has had: all of them without a sample, and otherwise
+// the time by which its faults outlast those of the samples.
+func (l *Line) lackingByGroup() []float64 {
+	shares, counts := l.Groups()
+	minutes := make([]float64, len(shares))
+	if len(l.points) == 0 {
+		for g, share := range shares {
+			minutes[g] = float64(share * l.minutes(l.Often.Exposure))
+		}
+	}
+	if len(l.points) == 0 || l.Calm() {
+		return minutes
+	}
+	_, unlike := l.untriedGroups()
 	settles, ofAll := slices.ContainsFunc(l.points, func(p point) bool { return p.Linear }), l.beyond(func(*point) bool { return true })
 	for g, share := range shares {
 		seconds := ofAll
@@ -72,9 +82,9 @@ func (l *Line) boundLengths() {
 		} else if settles && len(shares) > 1 {
 			seconds = l.beyond(func(p *point) bool { return p.group == g })
 		}
-		l.Lacking[g] = l.minutes(float64(share * seconds))
-		l.Untried += l.Lacking[g]
+		minutes[g] = l.minutes(float64(share * seconds))
 	}
+	return minutes
 }
 
 // beyond returns the mean seconds that incidents can cost by being longer than some samples. It
@@ -87,7 +97,8 @@ func (l *Line) beyond(among func(*point) bool) float64 {
 			if p.Linear && l.fit.measured {
 				return 0
 			}
-			if shortest = min(shortest, p.length); p.length >= longest.length {
+			shortest = min(shortest, p.length)
+			if p.length >= longest.length {
 				longest = p
 			}
 		}
@@ -111,34 +122,17 @@ func (l *Line) lasting() float64 {
 	return max(0, min(steady-l.mean(func(p *point) float64 { return p.longer }), l.Often.Exposure))
 }
 
-// boundFew bounds what further samples could show.
-func (t *Table) boundFew(l *Line, of Measure) {
-	n := float64(len(l.points))
-	var above, below float64 // seconds, if all further ones differed
+// boundFew returns by how many seconds an incident could cost more or less, if all further samples differed.
+func (t *Table) boundFew(l *Line, of Measure) (above, below float64) {
 	switch ways, _ := l.Ways(); {
 	case l.rateIsSampled():
 		l.Needed = int(max(Enough, min(samplesPerWay*t.ways(l), drawnTargets)))
-		above, below = l.boundWhole()
+		return l.boundWhole()
 	case ways > 1:
 		l.Needed = max(t.variety(l), int(samplesPerWay*ways))
-		above, below = l.boundWhole()
-	default:
-		above, below = t.boundClass(l, of)
+		return l.boundWhole()
 	}
-	var sampled float64
-	for i := range l.points {
-		sampled += l.points[i].Sampled
-	}
-	// Requests that did not fail bound those that would have: in the lasting state, and before it.
-	good := max(0, l.lasting()-math.Abs(l.fit.mean))
-	if l.Class != nil {
-		good = l.lasting() * max(0, 1-l.Share)
-	}
-	l.Unsampled = l.minutes(float64(oneIf(sampled > 0) * good * UnseenIn(sampled)))
-	transient := min(l.Often.Exposure, l.mean(func(p *point) float64 { return p.Transient }))
-	coarse := transient * UnseenIn(n*transient/max(divisorMin, l.mean(func(p *point) float64 { return p.Resolution })))
-	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), l.minutes(coarse))
-	l.Below = Hypot(l.Below, l.minutes(below))
+	return t.boundClass(l, of)
 }
 
 // boundWhole returns the bounds of a mode whose samples say nothing of each other.
@@ -257,36 +251,25 @@ func (l *Line) extremes(of Measure) (best, worst float64, unmet bool) {
 	return max(0, best), worst, !slices.ContainsFunc(l.points, func(p point) bool { return p.share() > min(worst-differs, worst/2) && p.Lasting > 0 })
 }
 
-// boundOverlaps allows for meetings with few samples that save downtime. Two outages at once are
-// one, so a meeting can take away what its last fault would have cost alone.
-func (e *Estimate) boundOverlaps() {
-	shares := make(map[*modes.Risk]float64) // that fail while an incident lasts, on average
-	var largest float64
-	for _, l := range e.Lines {
+// outageShares returns Estimate.outageShares.
+func outageShares(lines []*Line) map[*modes.Risk]float64 {
+	shares := make(map[*modes.Risk]float64)
+	for _, l := range lines {
 		if l.Alone() && l.Often.Length > 0 {
 			shares[l.First] += max(0, min(l.fit.mean/l.Often.Length, 1)) * l.Often.PerYear / l.First.PerYear
-			largest = max(largest, shares[l.First])
 		}
 	}
-	for _, l := range e.Lines {
-		if l.Meeting() && len(l.points) < Enough {
-			share := largest
-			if !l.Many {
-				share = min(shares[l.First], shares[l.Second])
-			}
-			l.Guessed += l.minutes(float64(share * l.Often.Length))
-		}
-	}
+	return shares
 }
 
-// boundUnlisted takes as wholly bad the rare modes that no draw has found yet. They count with the
-// first line of their risk.
-func (e *Estimate) boundUnlisted() {
-	counted := make(map[*modes.Risk]bool)
-	for _, l := range e.Lines {
-		if l.Alone() && !counted[l.First] {
-			l.Unlisted, counted[l.First] = l.Mode.Undrawn()/60, true
-			l.Untried += l.Unlisted
-		}
+// overlappingShare returns the share of the requests that a meeting can save at most: those that its
+// last fault would have failed alone, but that have failed already.
+func (e *Estimate) overlappingShare(l *Line) (share float64) {
+	if !l.Many {
+		return min(e.outageShares[l.First], e.outageShares[l.Second])
 	}
+	for _, one := range e.outageShares {
+		share = max(share, one)
+	}
+	return share
 }

@@ -10,18 +10,18 @@ import (
 )
 
 // Downtime is an estimate with all that is not known about it, in minutes a year. That of several
-// modes is the sum of theirs.
+// modes is the sum of theirs. terms.go has the function behind each field.
 type Downtime struct {
 	Minutes float64
 
-	// The sampling error. Modes are independent, so the moments add up.
-	Variance float64
-	third    float64
-	vague    float64 // variance² by the degrees of freedom (Satterthwaite)
+	moments
 
 	// Above and Below bound what further trials could show where there are too few for a variance.
 	// Independent modes do not all hide their worst, so these add up in squares.
 	Above, Below float64
+
+	// SoakAbove and SoakBelow are the same for the shares that soaks have measured.
+	SoakAbove, SoakBelow float64
 
 	// Unsampled bounds the failures in lasting states that are too rare for the requests that were
 	// sampled. If none has failed, at most three were to be expected in all modes together. So
@@ -43,11 +43,19 @@ type Downtime struct {
 	clear *Downtime
 }
 
+// moments are those of the sampling error. Modes are independent, so they add up.
+type moments struct {
+	Variance float64
+	third    float64
+	vague    float64 // variance² by the degrees of freedom (Satterthwaite)
+}
+
 // Plus returns the downtime of two sets of modes.
 func (d Downtime) Plus(e Downtime) Downtime {
 	d.Minutes, d.clear = d.Minutes+e.Minutes, nil
 	d.Variance, d.third, d.vague = d.Variance+e.Variance, d.third+e.third, d.vague+e.vague
 	d.Above, d.Below = Hypot(d.Above, e.Above), Hypot(d.Below, e.Below)
+	d.SoakAbove, d.SoakBelow = Hypot(d.SoakAbove, e.SoakAbove), Hypot(d.SoakBelow, e.SoakBelow)
 	d.Unsampled = max(d.Unsampled, e.Unsampled)
 	d.Untried, d.Guessed = d.Untried+e.Untried, d.Guessed+e.Guessed
 	d.Unknown.Add(e.Unknown)
@@ -79,7 +87,8 @@ func (d Downtime) Margins(confidence float64) (below, above float64) {
 		z := standardErrorsAt(confidence)
 		half, skew = float64(t*math.Sqrt(d.Variance)), d.third/d.Variance*(float64(2*z*z)+1)/6
 	}
-	return Hypot(half-min(0, skew), d.Below), Hypot(half+max(0, skew), Hypot(d.Above, d.Unsampled))
+	below, above = Hypot(half-min(0, skew), d.Below), Hypot(half+max(0, skew), Hypot(d.Above, d.Unsampled))
+	return Hypot(below, d.SoakBelow), Hypot(above, d.SoakAbove)
 }
 
 // Interval returns the confidence interval, widened by the worst cases.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
@@ -16,6 +17,8 @@ type Estimate struct {
 	Downtime         // of all lines
 	Lines    []*Line // the first is the time without any fault
 	Table    *Table
+
+	outageShares map[*modes.Risk]float64 // of the requests that fail while an incident lasts, on average
 }
 
 // Line is the estimate of one mode, and of the longer bands that its trials speak for.
@@ -33,7 +36,13 @@ type Line struct {
 	Unwitnessed float64        // of Unknown: by more requests during a catching up
 	Unlisted    float64        // of Untried: by drawing more incidents
 	Undrawn     float64        // the standard error that a longer calendar lowers
+	SoakDoubt   ledger.Doubt   // of Unknown: by further soaks
 
+	Holdable    []int // the samples whose lasting state a soak can hold
+	SoaksNeeded int   // fair ones, before they replace the share of these samples
+
+	soaked []soakedGroup // whose samples have got the share of their soaks
+	rescue time.Duration // that a collapse after one of its incidents lasts
 	points []point
 	fit    fit
 }
@@ -42,22 +51,22 @@ type Line struct {
 func (t *Table) Estimate(of Measure) *Estimate {
 	e := &Estimate{Table: t, Lines: t.lines(of)}
 	for _, l := range e.Lines {
-		switch {
-		case len(l.Samples) == 0:
-			l.boundUntried()
-		case l.Calm():
-			l.average()
-			t.boundCalm(l)
-		default:
-			l.addUnknown()
-			l.average()
-			l.boundLengths()
-			t.boundFew(l, of)
+		l.rescue = t.rescue(l)
+		if len(l.Samples) == 0 {
+			continue
 		}
-		t.boundCollapses(l)
+		var usual float64 // the share that fails without a fault, which no other line counts again
+		if !l.Calm() {
+			usual = e.Lines[0].Minutes / Minutes
+			l.addUnknown()
+		}
+		t.applySoaks(l, usual)
+		l.average()
 	}
-	e.boundOverlaps()
-	e.boundUnlisted()
+	e.outageShares = outageShares(e.Lines)
+	for _, l := range e.Lines {
+		e.addTerms(l, of)
+	}
 	e.addUp()
 	return e
 }
@@ -115,7 +124,8 @@ func (t *Table) lines(of Measure) (all []*Line) {
 			}
 			l.points = append(l.points, p)
 		}
-		if all, openEnded[key] = append(all, l), nil; l.isOpenEnded() {
+		all, openEnded[key] = append(all, l), nil
+		if l.isOpenEnded() {
 			openEnded[key] = l
 		}
 	}
@@ -154,7 +164,8 @@ func (l *Line) addUnknown() {
 	provocation, _ := l.Provocation()
 	for i := range l.points {
 		p, s := &l.points[i], &l.Samples[i]
-		if p.longer = p.length - l.Often.Length; l.Class != nil && l.Along == nil && p.Weight > 0 {
+		p.longer = p.length - l.Often.Length
+		if l.Class != nil && l.Along == nil && p.Weight > 0 {
 			if !l.First.Planned() { // it strikes at all hours alike
 				p.heavier = float64(l.Often.Length * (p.Weight - 1))
 			}
@@ -165,7 +176,8 @@ func (l *Line) addUnknown() {
 		if likely, _, _ := known.harm(backlog); p.CatchUp && l.Alone() {
 			p.Seconds, guess = p.Seconds+(likely-guess), likely
 		}
-		if p.Linear = p.Linear && guess == 0; p.Linear && backlog.Filled+backlog.Unfilled > 0 {
+		p.Linear = p.Linear && guess == 0
+		if p.Linear && backlog.Filled+backlog.Unfilled > 0 {
 			backlog.Unfilled = max(0, backlog.Unfilled-p.longer)
 		}
 		_, most, unsampled := known.harm(backlog)
@@ -187,7 +199,7 @@ func (l *Line) addUnknown() {
 // Enough samples give a variance that Student's t can be trusted with.
 const Enough = 5
 
-// average sets the estimate, its sampling error, and the doubts of its samples.
+// average sets the estimate.
 func (l *Line) average() {
 	shares, _ := l.Groups()
 	l.fit = fitOf(l.points, len(shares), l.Often.Length)
@@ -195,45 +207,35 @@ func (l *Line) average() {
 	if steady := l.mean(func(p *point) float64 { return p.Steady }); steady > 0 && !l.Calm() {
 		l.Share = l.mean(func(p *point) float64 { return p.Lasting }) / steady
 	}
-	var largest float64
-	for i := range l.points {
-		d := l.points[i].Times(l.minutes(l.points[i].weight)).Doubt
-		l.Doubts, l.Unknown.More, l.Unknown.Less = append(l.Doubts, d), l.Unknown.More+d.More, l.Unknown.Less+d.Less
-		if d.More+d.Less > largest {
-			largest, l.Unknown.Why, l.Unknown.Wants = d.More+d.Less, d.Why, d.Wants
-		}
-	}
-	if len(l.points) >= Enough || l.Calm() && len(l.points) >= enoughCalm {
-		l.addVariance()
-	}
-	l.Undrawn = Hypot(l.minutes(float64(l.fit.slope*l.Often.LengthError)), float64(l.Minutes*l.Often.RateError))
-	l.Variance += float64(l.Undrawn * l.Undrawn)
-	if l.Class != nil {
-		ofLayouts := float64(l.Minutes * l.Class.ShareError)
-		l.Variance += float64(ofLayouts * ofLayouts)
-	}
 }
 
-func (l *Line) addVariance() {
-	for _, e := range l.fit.errors {
-		e = l.minutes(e)
-		l.Variance, l.third = l.Variance+float64(e*e), l.third+float64(e*e*e)
+func (l *Line) hasVariance() bool {
+	return len(l.points) >= Enough || l.Calm() && len(l.points) >= enoughCalm
+}
+
+// requests returns how many independent ones stand for the lasting state.
+func (l *Line) requests() (count float64) {
+	for i := range l.points {
+		count += l.points[i].Sampled
 	}
-	// A few samples may agree by chance, so the variance allows for one more that costs nothing. Where
-	// chance chooses no target, that is only about the failover, and what a short fault lacks of it.
+	for i := range l.Soaks {
+		count += float64(oneIf(l.Holdable != nil) * l.Soaks[i].Sampled)
+	}
+	return count
+}
+
+// oneMoreTrial returns by how much one more sample that costs nothing would move the estimate. A few may
+// agree by chance. Where chance chooses no target, that is only about the failover, and what a short fault lacks of it.
+func (l *Line) oneMoreTrial() float64 {
 	differs := l.Minutes
 	if l.Class != nil && l.Along == nil {
 		differs = l.minutes(float64(oneIf(l.fit.measured) * (l.fit.mean - float64(l.fit.slope*l.Often.Length))))
 	}
-	switch one := math.Abs(differs) / float64(len(l.points)+1); {
-	case l.Calm():
-	case l.Class == nil && l.isOutage(): // other targets could only do less harm
-		l.Below = float64(StandardErrors * one)
-	default:
-		l.Variance += float64(one * one)
-	}
-	l.vague = l.Variance * l.Variance / max(1, l.fit.freedom)
+	return math.Abs(differs) / float64(len(l.points)+1)
 }
+
+// couldOnlyDoLess tells whether other targets could not do more harm than those of the samples.
+func (l *Line) couldOnlyDoLess() bool { return l.Class == nil && l.isOutage() }
 
 // isOutage tells whether in each sample all requests failed for as long as the faults lasted, and no longer.
 func (l *Line) isOutage() bool {
@@ -244,7 +246,8 @@ func (l *Line) isOutage() bool {
 // paired, because they meet the same weather.
 func Difference(a, b *Estimate, confidence float64) Interval {
 	d := b.Plus(Downtime{
-		Minutes: -a.Minutes, Variance: a.Variance, third: -a.third, vague: a.vague, Above: a.Below, Below: Hypot(a.Above, a.Unsampled),
+		Minutes: -a.Minutes, moments: moments{a.Variance, -a.third, a.vague}, Above: a.Below, Below: Hypot(a.Above, a.Unsampled),
+		SoakAbove: a.SoakBelow, SoakBelow: a.SoakAbove,
 		Untried: a.Guessed, Guessed: a.Untried, Unknown: ledger.Doubt{More: a.Unknown.Less, Less: a.Unknown.More},
 	})
 	unpaired := d.Variance

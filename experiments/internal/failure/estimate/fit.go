@@ -11,6 +11,7 @@ type point struct {
 	Reading
 	weight  float64
 	group   int
+	held    held
 	length  float64 // of its incident
 	longer  float64 // than the mode's mean, weighed by the load; over all incidents that is 0
 	heavier float64 // the part of that which is due to the load of its hours; its mean is 0, too
@@ -33,16 +34,16 @@ type fit struct {
 	measured    bool      // the slope is the lasting share, and no regression
 }
 
-// moments are weighted sums over samples, of how much longer they are (x) and of their harm (y).
-type moments struct{ weight, x, y, xx, xy float64 }
+// sums are weighted over samples, of how much longer they are (x) and of their harm (y).
+type sums struct{ weight, x, y, xx, xy float64 }
 
-func (m moments) with(x, y, weight float64) moments {
+func (m sums) with(x, y, weight float64) sums {
 	add := func(sum, term float64) float64 { return sum + float64(weight*term) }
-	return moments{m.weight + weight, add(m.x, x), add(m.y, y), add(m.xx, x*x), add(m.xy, x*y)}
+	return sums{m.weight + weight, add(m.x, x), add(m.y, y), add(m.xx, x*x), add(m.xy, x*y)}
 }
 
 // regress returns y where x is 0, and its slope.
-func (m moments) regress() (mean, slope float64) {
+func (m sums) regress() (mean, slope float64) {
 	const (
 		varianceMin = 1e-3 // of the lengths; less is rounding
 		relativeMin = 1e-9 // the same, by their squares
@@ -58,8 +59,8 @@ func (m moments) regress() (mean, slope float64) {
 // it uses a regression estimator. The errors are those of the jackknife (Cochran, Sampling
 // Techniques, chapters 5 and 7).
 func fitOf(points []point, groups int, length float64) (f fit) {
-	var linear moments
-	byGroup := make([]moments, groups)
+	var linear sums
+	byGroup := make([]sums, groups)
 	for i := range points {
 		if p := &points[i]; p.Linear {
 			linear, byGroup[p.group] = linear.with(0, p.share(), p.weight), byGroup[p.group].with(0, p.share(), p.weight)
@@ -77,12 +78,13 @@ func fitOf(points []point, groups int, length float64) (f fit) {
 		// The share may depend on the load, so only a regression over all samples can allow for that.
 		return p.heavier, p.Seconds - float64(share*(p.longer-p.heavier))
 	}
-	var all moments
+	var all sums
 	for i := range points {
 		x, y := place(&points[i])
 		all = all.with(x, y, points[i].weight)
 	}
-	if f.mean, f.slope = all.regress(); f.measured {
+	f.mean, f.slope = all.regress()
+	if f.measured {
 		f.slope, _ = linear.regress()
 	} else if len(points) <= 2 {
 		f.slope = max(0, min(all.y/max(1, length+all.x), 1))

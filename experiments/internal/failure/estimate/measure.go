@@ -2,6 +2,7 @@ package estimate
 
 import (
 	"cmp"
+	"slices"
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/ledger"
@@ -20,14 +21,44 @@ type Reading struct {
 	trial.Course
 	CatchUp bool // the harm includes a guess for the backlog of skipped time
 	Ripens  bool // work has piled up that a longer fault may let come to harm
+
+	Accounts Accounts // what the measure makes of a ledger
+	Modelled bool     // the harm is not in proportion to the time, so that no soak can stand for it
 }
 
+// Accounts has the weight of each account that counts against a share.
+type Accounts map[ledger.Account]float64
+
+// of returns the harm of a charge to the share. What is unknown of the yield is unknown of any share.
+func (a Accounts) of(c ledger.Charge) ledger.Harm {
+	weight, counts := a[c.Account]
+	if !counts && c.Account == ledger.Yield {
+		return ledger.Harm{Doubt: c.Doubt}
+	}
+	return c.Times(weight)
+}
+
+func (a Accounts) sum(l ledger.Ledger) (seconds float64) {
+	for _, c := range l {
+		seconds += a.of(c).Seconds
+	}
+	return seconds
+}
+
+var onlyYield = Accounts{ledger.Yield: 1}
+
 // Yield is the share of the requests that are answered in time.
-func Yield(t *trial.Trial) Reading { return Reading{Harm: t.Yield, Course: t.Course, CatchUp: true} }
+func Yield(t *trial.Trial) Reading {
+	return Reading{Harm: t.Yield, Course: t.Course, CatchUp: true, Accounts: onlyYield}
+}
 
 // withWork allows for the work that waits behind the answers of a trial.
 func (r Reading) withWork(t *trial.Trial) Reading {
 	const somewhatLonger = 4 // times a fault, which other incidents of its band may well last
+	isModelled := func(c ledger.Charge) bool {
+		return c.Account == ledger.Work && c.Basis == ledger.Computed && c.Seconds > 0
+	}
+	r.Modelled = t.Undone.Piled > 0 || t.Undone.Tidal || slices.ContainsFunc(t.Ledger, isModelled)
 	if u := &t.Undone; u.Piled > 0 {
 		r.Ripens = u.Ripens < somewhatLonger*t.Length
 		r.Linear = r.Linear && !r.Ripens && u.Seconds == u.Lasting
@@ -51,8 +82,10 @@ func (t *Table) Fulfilled() Measure {
 		}
 	}
 	covered, _ := t.Stocks()
+	accounts := Accounts{ledger.Yield: 1 / judged, ledger.Work: 1 / judged}
 	return func(one *trial.Trial) Reading {
 		r := Yield(one).withWork(one)
+		r.Accounts = accounts
 		r.Harm = r.Plus(one.Undone.Harm)
 		if behind > modes.Year/2 {
 			r.Add(ledger.Doubt{More: one.Undone.Piled, Why: ledger.WhyNeverDrained, Wants: ledger.Never})
@@ -71,10 +104,12 @@ func (t *Table) Pooled(i int, x experiments.Expression) Measure {
 		return nil
 	}
 	covered, _ := t.Stocks()
+	accounts := Accounts{ledger.OfRule(i): 1 / rate}
 	usual := t.calm().Mean(func(s *Sample) float64 { return s.Rule(i).Seconds }) / modes.Year // bad cases a second
 	return func(one *trial.Trial) Reading {
 		seen, calm := one.Rule(i), one.Incidents == nil
-		r := Reading{Course: one.Course}.withWork(one)
+		r := Reading{Course: one.Course, Accounts: accounts}.withWork(one)
+		r.Modelled = r.Modelled || seen.Moving
 		r.Settled, r.Linear = r.Settled && !seen.Moving, r.Linear && !seen.Moving
 		if !calm && !pool.Fixed { // a run with a fault is longer than the one that is subtracted from it
 			seen.Seconds -= float64(usual * seen.Length)

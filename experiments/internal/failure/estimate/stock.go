@@ -43,7 +43,8 @@ func covered(a trial.StockUse) float64 {
 	var all, rare, repeats, declined, singly float64
 	for _, units := range slices.Sorted(maps.Values(a.Taken)) {
 		n := float64(max(0, units))
-		if all += n; n > seldom {
+		all += n
+		if n > seldom {
 			declined += float64(n * lacking(n))
 		} else {
 			rare += n

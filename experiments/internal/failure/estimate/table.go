@@ -27,8 +27,9 @@ type Row struct {
 	*modes.Mode
 	Samples  []Sample
 	Stresses []trial.Trial // worst cases, which give bounds and no estimate
-	Patience int64         // with which a repeated sample has seen all
-	Erratic  bool          // as any of its trials has been
+	Soaks    []Soak
+	Patience int64 // with which a repeated sample has seen all
+	Erratic  bool  // as any of its trials has been
 }
 
 // Sample is a trial of a randomly drawn incident.
@@ -107,7 +108,8 @@ func (r *Row) Provocation() (worst trial.Provocation, count int) {
 		if !s.Stress.Provoke {
 			continue
 		}
-		if count++; count == 1 || worst.Outcome == trial.Recovers || s.Provocation.Outcome > max(worst.Outcome, trial.Recovers) {
+		count++
+		if count == 1 || worst.Outcome == trial.Recovers || s.Provocation.Outcome > max(worst.Outcome, trial.Recovers) {
 			worst = s.Provocation
 		}
 	}

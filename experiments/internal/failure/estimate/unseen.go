@@ -7,9 +7,7 @@ import (
 
 	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
-	"nines/experiments/internal/failure/steady"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/stats"
 	"nines/sim/dist"
 )
 
@@ -34,29 +32,39 @@ func (t *Table) CalmNeeded() int {
 	return max(n, calmPerDay)
 }
 
-// boundCalm bounds the failures without a fault that the samples have missed.
-func (t *Table) boundCalm(l *Line) {
+// boundCalm is fewTrials for the time without faults.
+func (t *Table) boundCalm(l *Line) (below, above float64) {
 	n := len(l.points)
-	if l.Needed = t.CalmNeeded(); n < l.Needed {
-		l.Above = float64(max(0, Minutes-l.Minutes) * UnseenIn(float64(n)))
+	l.Needed = t.CalmNeeded()
+	if n < l.Needed {
+		above = float64(max(0, Minutes-l.Minutes) * UnseenIn(float64(n)))
 	}
 	if l.Minutes != 0 && n < enoughCalm {
-		l.Needed, l.Above, l.Below = max(l.Needed, enoughCalm), max(l.Above, l.Minutes), l.Minutes
+		l.Needed = max(l.Needed, enoughCalm)
+		return l.Minutes, max(above, l.Minutes)
 	}
-	var sampled float64
-	for i := range l.points {
-		sampled += l.points[i].Sampled
-	}
-	if l.Minutes != 0 { // a few failures tell their own variance poorly
-		l.Unsampled = Minutes * UnseenIn(sampled)
-	}
-	// Samples begin healthy, and are far shorter than the outages of an erratic state.
+	return 0, above
+}
+
+// erraticCalm doubts the whole year if kinds often report a near miss without any fault. Samples begin
+// healthy, and are far shorter than the outages of an erratic state.
+func (l *Line) erraticCalm() ledger.Doubt {
 	const often = 0.1 // of the samples; in fewer, near misses are too rare to come in a row
-	if l.Mean(func(s *Sample) float64 { return oneIf(s.Erratic) }) > often {
-		l.Unknown.Add(ledger.Doubt{More: Minutes, Why: ledger.WhyErratic, Wants: ledger.Never})
+	if l.Mean(func(s *Sample) float64 { return oneIf(s.Erratic) }) <= often {
+		return ledger.Doubt{}
 	}
-	l.Unseen = max(Minutes*UnseenIn(sampled), t.unvisited())
-	l.unseenMax, l.Lacking = l.Unseen, []float64{0}
+	return ledger.Doubt{More: Minutes, Why: ledger.WhyErratic, Wants: ledger.Never}
+}
+
+// tippingCalm doubts the whole year if a chance burst can make the healthy system collapse, or if that was too
+// costly to find out. No repair would end such a collapse.
+func (l *Line) tippingCalm() ledger.Doubt {
+	own, count := l.Provocation()
+	if count == 0 || own.Outcome != trial.Tips && own.Outcome != trial.Unprovoked {
+		return ledger.Doubt{}
+	}
+	first := &l.Stresses[0]
+	return ledger.Doubt{More: Minutes, Why: own.Why(), Wants: cmp.Or(first.Provocation.Wants, first.Yield.Wants, ledger.Never)}
 }
 
 // unvisited returns what a state without faults may cost that is known to be bad, but has not come
@@ -92,38 +100,25 @@ func (r *Row) ProvocationsNeeded() int {
 	return 1
 }
 
-// boundCollapses charges a mode for those that its samples may have missed, unless both the healthy
-// system and the mode's own state have recovered from provocation.
-func (t *Table) boundCollapses(l *Line) {
-	own, count := l.Provocation()
-	healthy, _ := t.calm().Provocation()
-	n, rescue := float64(len(l.points)), l.minutes(t.rescue(l).Seconds())
-	switch {
-	case l.Calm() && count == 0:
-		l.Unprovoked = Minutes
-	case l.Calm() && (own.Outcome == trial.Tips || own.Outcome == trial.Unprovoked):
-		l.Unknown.Add(ledger.Doubt{More: Minutes, Why: own.Why(), Wants: cmp.Or(l.Stresses[0].Provocation.Wants, l.Stresses[0].Yield.Wants, ledger.Never)})
-	case l.Calm():
-	case n == 0:
-		l.Unprovoked = rescue
-	default:
-		doubted := oneIf(count < l.ProvocationsNeeded()) * UnseenIn(float64(count))
-		if outage := l.Class != nil && l.Share >= whole; outage && count == 0 { // there is nothing to provoke
-			doubted, own.Outcome = 0, trial.Recovers
-		}
-		if l.LeastLoad() == steady.Thin {
-			unwatched := min(l.lasting()+l.mean(func(p *point) float64 { return p.Thinned }), l.Often.Exposure)
-			l.Unprovoked = float64(doubted * l.minutes(max(0, unwatched-math.Abs(l.fit.mean))))
-		}
-		if healthy.Outcome != trial.Recovers || own.Outcome != trial.Recovers {
-			doubted = 1
-		}
-		if !l.Any(func(s *Sample) bool { return s.Rescued }) { // or else the estimate has them
-			l.Unseen = float64(doubted * rescue * UnseenIn(n))
-		}
-		l.Unseen = max(l.Unseen, t.Unexplored(l))
-		l.unseenMax = l.Unseen / UnseenIn(n) * -dist.Log(1-stats.Confidence) / n
+// needsNoProvocation tells whether all requests fail in a mode anyway.
+func (l *Line) needsNoProvocation() bool {
+	_, count := l.Provocation()
+	return count == 0 && l.Class != nil && l.Share >= whole
+}
+
+// recovers tells whether the state of a mode has recovered from all its provocations.
+func (l *Line) recovers() bool {
+	worst, _ := l.Provocation()
+	return worst.Outcome == trial.Recovers || l.needsNoProvocation()
+}
+
+// unprovokedShare returns the share of a mode's incidents whose state may differ from all that were provoked.
+func (l *Line) unprovokedShare() float64 {
+	_, count := l.Provocation()
+	if count >= l.ProvocationsNeeded() || l.needsNoProvocation() {
+		return 0
 	}
+	return UnseenIn(float64(count))
 }
 
 // rescue returns how long a collapse after an incident of a mode lasts.

@@ -46,7 +46,8 @@ func (l *Line) yearly() yearly {
 	const drawnMax = 60 // of more costly incidents a year, so many are drawn and their deviation is scaled
 	all := l.costs()
 	y := yearly{id: l.ID(), mean: l.Minutes, first: dist.Exponential(1.0), gap: dist.Exponential(1.0)}
-	if y.costs = slices.DeleteFunc(slices.Clone(all), func(c float64) bool { return c == 0 }); len(y.costs) == 0 || l.Calm() || l.Often.PerYear == 0 {
+	y.costs = slices.DeleteFunc(slices.Clone(all), func(c float64) bool { return c == 0 })
+	if len(y.costs) == 0 || l.Calm() || l.Often.PerYear == 0 {
 		return yearly{}
 	}
 	if l.Regular() {

@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
+
+	"nines/sim"
 )
 
 // Cause is why some time was not simulated, or must still be; nil if there is none. It is one of the
@@ -48,6 +51,10 @@ const (
 	WhyMovingShare
 	WhyErratic
 	WhyDataLost
+	WhySoak
+	WhyRareDraws
+	WhyGrowingQueue
+	WhyHardware
 )
 
 var causeTexts = [...]string{
@@ -84,6 +91,10 @@ var causeTexts = [...]string{
 	WhyMovingShare:    "the time in which the measure is still rising or falling",
 	WhyErratic:        "outages from randomly tripped probes, health checks or circuit breakers",
 	WhyDataLost:       "the time after the last repair, which counts as a loss of data",
+	WhySoak:           "outages that only the soak test has shown",
+	WhyRareDraws:      "rare, long draws and waiting work that outlast the soak test",
+	WhyGrowingQueue:   "a queue that still grows at the end of the soak test",
+	WhyHardware:       "the requests that pile up at disks, cores or links",
 }
 
 func (c plainCause) String() string { return causeTexts[c] }
@@ -115,6 +126,17 @@ func (system CollapseOf) String() string {
 
 func (system LeakIn) String() string {
 	return "the requests that hang in " + strconv.Quote(string(system))
+}
+
+// RareDraw is a time that the scenario draws seldom, at some key.
+type RareDraw struct {
+	Path   string        `json:"path"`
+	Length time.Duration `json:"nanoseconds"`
+	Times  float64       `json:"times"` // that one try counts: how often the draw comes in the soak, divided by its tries
+}
+
+func (d RareDraw) String() string {
+	return "a rare draw of " + sim.FormatDuration(d.Length.Round(time.Millisecond)) + " at " + d.Path
 }
 
 // CauseOf returns the cause that has a text, or else one without a remedy of its own.

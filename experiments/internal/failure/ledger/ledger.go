@@ -18,7 +18,9 @@ type Ledger []Charge
 type Charge struct {
 	Account Account
 	Run     Run
-	Phase   int // of its run. A new one begins whenever a fault begins or ends
+	Phase   int // of its run: a new one begins whenever a fault begins or ends. In a soak, the batch or the try
+
+	Faults int // in force meanwhile
 
 	// The time that it is about: from when, counted from the first fault and with skipped time, and for
 	// how long. Both are 0 if it is about the trial as a whole.
@@ -62,6 +64,7 @@ const (
 	Probed   Basis = "probed"   // the load was thin, and each probe stands for many requests
 	Sampled  Basis = "sampled"  // the load was thin, but for windows at random times, which stand for the rest
 	Skipped  Basis = "skipped"  // the time was skipped at the share that failed just before
+	Forced   Basis = "forced"   // a rare draw was forced in a soak, and counts as often as it comes
 	Computed Basis = "computed" // by a model, such as that of a backlog which is worked off
 	Unknown  Basis = "unknown"  // nothing was simulated, so there are only bounds
 )
@@ -90,10 +93,10 @@ func (l Ledger) With(charges ...Charge) Ledger {
 	return l
 }
 
-// isEmpty tells whether a charge has neither harm nor doubt, nor time in which it was seen to have none.
+// isEmpty tells whether a charge has neither harm nor doubt, and tells of nothing that was seen to have none.
 func (c Charge) isEmpty() bool {
-	coversTime := c.For > 0 && c.Basis != Unknown && c.Basis != Computed
-	return !coversTime && c.Seconds == 0 && c.Lasting == 0 && c.More == 0 && c.Less == 0
+	wasSeen := c.For > 0 && c.Basis != Unknown && c.Basis != Computed || c.Basis == Forced
+	return !wasSeen && c.Seconds == 0 && c.Lasting == 0 && c.More == 0 && c.Less == 0
 }
 
 func (c Charge) continues(earlier Charge) bool {

@@ -42,9 +42,10 @@ func (o offer) worth() float64 { return o.gain / max(1, o.cost) }
 // Planner chooses work. Its choice depends on nothing but its fields.
 type Planner struct {
 	*estimate.Estimate
-	Goal  Goal
-	Costs trial.Costs
-	Drawn int64 // incidents that the table has been extended by
+	Goal    Goal
+	Costs   trial.Costs
+	Soaking Soaking
+	Drawn   int64 // incidents that the table has been extended by
 
 	weights      weights
 	below, above float64 // the margins of the estimate
@@ -76,7 +77,8 @@ func (p Planner) First() (steps []Step) {
 func (p Planner) Next(work int64) (round Round) {
 	// What is worth far less than the best offer can wait, because that may end the work.
 	const farLess = 4
-	if round.Steps = p.First(); round.Steps != nil {
+	round.Steps = p.First()
+	if round.Steps != nil {
 		return round
 	}
 	p.weights = p.Goal.weights(p.Estimate)
@@ -85,8 +87,9 @@ func (p Planner) Next(work int64) (round Round) {
 	offers := []offer{p.calendar().upTo(lacking)}
 	for _, l := range p.Lines {
 		// One offer of each line, because it changes what the others would gain.
-		own := []offer{p.untried(l), p.further(l), p.stresses(l), p.repeats(l), p.forRules(l)}
-		if own = slices.DeleteFunc(own, func(o offer) bool { return o.Steps == nil }); len(own) > 0 {
+		own := []offer{p.untried(l), p.further(l), p.stresses(l), p.repeats(l), p.forRules(l), p.furtherSoaks(l)}
+		own = slices.DeleteFunc(own, func(o offer) bool { return o.Steps == nil })
+		if len(own) > 0 {
 			offers = append(offers, slices.MaxFunc(own, func(a, b offer) int { return cmp.Compare(a.worth(), b.worth()) }).upTo(lacking))
 		}
 	}
@@ -95,7 +98,8 @@ func (p Planner) Next(work int64) (round Round) {
 	var cost float64
 	if o, insisted := p.overlooked(); o.Steps != nil && (insisted || o.cost < trial.WorkMin/2) {
 		offers = slices.DeleteFunc(offers, func(other offer) bool { return other.Steps != nil && other.Steps[0].Row == o.Steps[0].Row })
-		if round.Steps, cost = o.Steps, o.cost; p.Goal.Excess(p.Estimate) <= 1 {
+		round.Steps, cost = o.Steps, o.cost
+		if p.Goal.Excess(p.Estimate) <= 1 {
 			return round
 		}
 	}
@@ -124,7 +128,8 @@ func (p *Planner) calendar() offer {
 	var undrawn, starved float64
 	for _, l := range p.Lines {
 		starved += p.weights.above * l.Unlisted / 2
-		if undrawn = estimate.Hypot(undrawn, l.Undrawn); !l.Calm() && len(l.Waiting()) == 0 {
+		undrawn = estimate.Hypot(undrawn, l.Undrawn)
+		if !l.Calm() && len(l.Waiting()) == 0 {
 			below, above := p.margins(l)
 			starved += float64((p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2)
 		}

@@ -53,7 +53,8 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 	var ofBacklogs float64
 	var piloted bool
 	for i, d := range l.Doubts {
-		if deepest = max(deepest, l.Samples[i].Patience); d.Why == ledger.WhyBacklog {
+		deepest = max(deepest, l.Samples[i].Patience)
+		if d.Why == ledger.WhyBacklog {
 			ofBacklogs += d.More
 		}
 	}

@@ -16,16 +16,18 @@ const (
 	Sample Action = iota // makes a trial of a new incident
 	Repeat               // makes that of a sample again, with more effort
 	Stress               // makes a trial of the worst case
+	Soak                 // holds a lasting state
 )
 
 // Step is one trial that is to be made.
 type Step struct {
 	Action
 	Row    *estimate.Row
-	Group  int // of a new sample
-	Model  int // the sample that is repeated, or whose incidents a stress has
+	Group  int // of a new sample, or of the model of a soak
+	Model  int // the sample that is repeated, or whose incidents a stress or a soak has
 	Effort steady.Effort
 	Stress trial.Stress
+	Soak   trial.Soak
 }
 
 // Draw returns the trial of a Sample, which is number n of its mode. It takes an incident from the mode.
@@ -48,9 +50,19 @@ func (s Step) Draw(n int) trial.Spec {
 // Again returns the trial of a Repeat or a Stress.
 func (s Step) Again() trial.Spec {
 	spec := s.Row.Samples[s.Model].Spec
-	if spec.Effort = s.Effort; s.Action == Stress {
+	spec.Effort = s.Effort
+	if s.Action == Stress {
 		spec.Stress, spec.Length = &s.Stress, max(spec.Length, s.Row.Frequency().Length)
 	}
+	return spec
+}
+
+// Hold returns the trial of a Soak, which is number n of its mode. It has a world and an hour of its own.
+func (s Step) Hold(n int) trial.Spec {
+	const firstWorld = 1 << 20 // no mode has so many samples
+	spec := s.Row.Samples[s.Model].Spec
+	spec.Effort, spec.Soak = s.Effort, &s.Soak
+	spec.Replication, spec.Hour = s.Row.Replication(firstWorld+n), s.Row.Hour(n, spec.Draft)
 	return spec
 }
 
@@ -67,6 +79,8 @@ func (s Step) Keep(t trial.Trial) {
 		}
 	case s.Action == Stress:
 		r.Stresses = append(r.Stresses, t)
+	case s.Action == Soak:
+		r.Soaks = append(r.Soaks, estimate.Soak{Trial: t, Group: s.Group})
 	case t.TooLarge(): // what was known stays
 		r.Samples[s.Model].Final = true
 	default:

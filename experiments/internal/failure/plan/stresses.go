@@ -48,16 +48,17 @@ func (p *Planner) stresses(l *estimate.Line) (o offer) {
 
 // busiest returns the sample whose lasting state was nearest to its capacity, and not an outage anyway.
 func busiest(l *estimate.Line) (found int) {
-	strain := func(s *estimate.Sample) float64 {
-		const idle = 0.01 // so that the share decides between states without any measured load
-		return (idle + s.Utilisation/cmp.Or(s.Weight, 1)) * (1 - s.Yield.Lasting/cmp.Or(s.Steady, 1))
-	}
 	for i := range l.Samples {
-		if strain(&l.Samples[i]) > strain(&l.Samples[found]) {
+		if strainOf(&l.Samples[i]) > strainOf(&l.Samples[found]) {
 			found = i
 		}
 	}
 	return found
+}
+
+func strainOf(s *estimate.Sample) float64 {
+	const idle = 0.01 // so that the share decides between states without any measured load
+	return (idle + s.Utilisation/cmp.Or(s.Weight, 1)) * (1 - s.Yield.Lasting/cmp.Or(s.Steady, 1))
 }
 
 // stressEffort is a thin load, unless the stress must also show that no request fails at the peak.

@@ -49,7 +49,7 @@ func (d design) mayHide(m year.Mode, c *cause) bool {
 func (s *search) rough(scenario *experiments.Scenario, rules []experiments.Expectation, enough func(*year.Result) bool) (study *year.Study, rounds int) {
 	const roundsMax = 4
 	o := s.study.Options
-	o.Goal, o.Rules = 0, rules
+	o.Goal, o.Rules, o.Soak = 0, rules, 0
 	study = s.begin(scenario, o)
 	for ; study != nil && s.err == nil && rounds < roundsMax && !enough(judged(study)); rounds++ {
 		s.fail(study.Refine(study.Work() * 3 / 2))

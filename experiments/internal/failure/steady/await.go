@@ -32,7 +32,7 @@ func Await(v *View) Wait {
 	if InUsualWaves(v) { // these would never look steady, and each would pass for a collapse
 		return Wait{}
 	}
-	for _, await := range []func(*View) Wait{awaitQueues, awaitRequests, awaitTimers, awaitRecovery} {
+	for _, await := range []func(*View) Wait{awaitDraining, AwaitFilling, awaitRequests, awaitTimers, awaitRecovery} {
 		if w := await(v); w.Why != nil {
 			return w
 		}
@@ -56,14 +56,21 @@ func awaitCounts(v *View) Wait {
 	return Wait{}
 }
 
-// awaitQueues waits while something fills or drains. Skipped time would leave it where it is.
-func awaitQueues(v *View) Wait {
-	level, fills := Filling(v)
-	switch {
-	case v.CatchUp.Draining && !v.CatchUp.Harmless:
+// awaitDraining waits while a backlog is worked off. Skipped time would leave it where it is.
+func awaitDraining(v *View) Wait {
+	if v.CatchUp.Draining && !v.CatchUp.Harmless {
 		return either(ledger.WhyBacklog)
-	case v.Backlogs.Queued != "" && v.Latest.Share() < 1: // once all requests fail, it cannot get worse
-		return Wait{Why: ledger.PileUpIn(v.Backlogs.Queued), Harms: true}
+	}
+	return Wait{}
+}
+
+// AwaitFilling waits while a queue grows, or a level may fill. The sample before a skip may be the first to
+// show that, so a trial asks again after it.
+func AwaitFilling(v *View) Wait {
+	level, fills := filling(v)
+	switch {
+	case v.Backlogs.Queued != nil && v.Latest.Share() < 1: // once all requests fail, it cannot get worse
+		return Wait{Why: v.Backlogs.Queued, Harms: true}
 	case fills:
 		return Wait{Why: ledger.LeakIn(level.System), Harms: true, Safe: level.Safe}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/ledger"
 )
 
 // Backlogs follows the backlog and the queue of each outlook through a phase.
@@ -20,10 +21,10 @@ type Backlogs struct {
 
 // Growth is what the readings show of growing backlogs.
 type Growth struct {
-	Grows   []bool  // by outlook; nil: none does
-	Sure    bool    // it is no chance
-	Seconds float64 // in which the fastest would have reached its size
-	Queued  string  // where requests pile up: a system, or the network; empty: nowhere
+	Grows   []bool       // by outlook; nil: none does
+	Sure    bool         // it is no chance
+	Seconds float64      // in which the fastest would have reached its size
+	Queued  ledger.Cause // names a queue among them; nil: none is one
 }
 
 // backlogReading is the outlooks after some time at the real load.
@@ -102,9 +103,9 @@ func growthOf(readings []backlogReading, in Setting, putsOff bool) (g Growth) {
 		}
 		g.Seconds = min(g.Seconds, float64(float64(size(now))*(later.at-earlier.at).Seconds())/float64(more))
 		if grew(before.Queued, now.Queued) {
-			g.Queued = "the network"
+			g.Queued = ledger.WhyHardware
 			if isSystem {
-				g.Queued = in.Systems[i]
+				g.Queued = ledger.PileUpIn(in.Systems[i])
 			}
 		}
 	}

@@ -27,7 +27,7 @@ func restOf(v *View, w Wait) Rest {
 	// A wait names only the first reason, and others may hold too.
 	rest := Rest{
 		Length: v.Left, Share: v.Latest.Share(),
-		Harms: w.Harms || v.timersRun() || Expires(v) || v.Backlogs.Queued != "",
+		Harms: w.Harms || v.timersRun() || Expires(v) || v.Backlogs.Queued != nil,
 		Heals: w.Heals || v.timersRun(),
 	}
 	onlyExpiry := w.Until > 0 && !w.Heals

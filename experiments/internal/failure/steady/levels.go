@@ -58,8 +58,8 @@ func LevelTrends(v *View) (all []LevelTrend) {
 	return all
 }
 
-// Filling returns the trend of a level that may reach its limit before the faults are over, if there is one.
-func Filling(v *View) (_ LevelTrend, found bool) {
+// filling returns the trend of a level that may reach its limit before the faults are over, if there is one.
+func filling(v *View) (_ LevelTrend, found bool) {
 	for _, t := range LevelTrends(v) {
 		if t.MayFill {
 			return t, true

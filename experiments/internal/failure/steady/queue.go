@@ -1,6 +1,7 @@
 package steady
 
 import (
+	"slices"
 	"time"
 
 	"nines/sim"
@@ -40,4 +41,16 @@ func (q Queue) Drains(now sim.Time, window time.Duration) bool {
 	)
 	fellLately := q.Fell > 0 && now.Sub(q.Fell) < windows*window
 	return q.Peak > long && q.Length > 0 && fellLately
+}
+
+// KeepsGrowing tells whether the lengths of a queue at even intervals show an overload. One that keeps up
+// comes back near 0 again and again, however far it wanders. So the least of each third must be higher.
+func KeepsGrowing(lengths []int64) bool {
+	const long = 50 // requests; a queue that never gets shorter is hardly one that keeps up
+	third := len(lengths) / 3
+	if third == 0 {
+		return false
+	}
+	first, middle, last := lengths[:third], lengths[third:len(lengths)-third], lengths[len(lengths)-third:]
+	return slices.Min(last) >= long && slices.Min(last) > max(slices.Max(first), slices.Min(middle)) && slices.Min(middle) > slices.Min(first)
 }

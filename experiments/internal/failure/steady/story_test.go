@@ -207,3 +207,20 @@ func charged(v *steady.View, step steady.Step) string {
 	}
 	return "no doubt"
 }
+
+func TestKeepsGrowing(t *testing.T) {
+	for name, c := range map[string]struct {
+		lengths []int64
+		want    bool
+	}{
+		"an overload of a few per cent": {[]int64{90, 310, 280, 520, 490, 700, 910, 860, 1100, 1250}, true},
+		"a queue near its limit":        {[]int64{5, 80, 12, 140, 260, 30, 190, 310, 8, 420}, false},
+		"a full one":                    {[]int64{200, 199, 200, 200, 198, 200, 200, 199, 200, 200}, false},
+		"a short one":                   {[]int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10}, false},
+		"too few readings":              {[]int64{100, 200}, false},
+	} {
+		if got := steady.KeepsGrowing(c.lengths); got != c.want {
+			t.Errorf("%s: %t", name, got)
+		}
+	}
+}

@@ -17,7 +17,11 @@ func (w Window) Share() float64 { return w.Bad / max(1, w.Offered) }
 
 // Plus returns the requests of both.
 func (w Window) Plus(other Window) Window {
-	return Window{w.Offered + other.Offered, w.Bad + other.Bad, w.Latency + other.Latency, w.Squares + other.Squares, w.Again + other.Again, w.BadAgain + other.BadAgain}
+	return Window{
+		Offered: w.Offered + other.Offered, Bad: w.Bad + other.Bad,
+		Latency: w.Latency + other.Latency, Squares: w.Squares + other.Squares,
+		Again: w.Again + other.Again, BadAgain: w.BadAgain + other.BadAgain,
+	}
 }
 
 // sameWithin is the share by which two windows of one state may differ on top of chance. Requests

@@ -11,7 +11,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/param"
 	"nines/network"
-	"nines/sim"
 	"nines/sim/dist"
 )
 
@@ -23,8 +22,7 @@ type copier struct {
 	visited    []address                  // the keys of copies, in the order in which they were added
 	shared     map[dist.Distribution]*Tap // nil: each place gets a tap of its own
 
-	taps   []*Tap
-	missed []Missed
+	taps []*Tap
 }
 
 // address needs the type, because a struct begins where its first field does.
@@ -47,10 +45,9 @@ func tapIn[T any](c *copier, value T, path string) T {
 }
 
 func (c *copier) value(v reflect.Value, path string) (tapped reflect.Value, isNew bool) {
-	// Package dist exports no type of distribution, so this is one of a kind's own.
+	// Package dist exports no type of distribution, so this is one of a kind's own, whose tail is not known.
 	isOwnDistribution := v.Kind() != reflect.Interface && v.Type().Implements(reflect.TypeFor[dist.Distribution]())
 	if isOwnDistribution && !v.IsZero() {
-		c.miss(path, UnknownTail)
 		return v, false
 	}
 	switch v.Kind() {
@@ -76,8 +73,7 @@ func (c *copier) dynamic(v reflect.Value, path string) (reflect.Value, bool) {
 	case !isDistribution:
 		return c.value(v.Elem(), path)
 	case dist.DimensionOf(d) == dist.Number:
-	case dist.Hazard(d) == nil:
-		c.miss(path, UnknownTail)
+	case dist.Hazard(d) == nil: // its tail is not known
 	case !hasRareTail(d, c.longerThan):
 	default:
 		return reflect.ValueOf(c.tap(d, path)), true
@@ -95,12 +91,6 @@ func (c *copier) tap(d dist.Distribution, path string) *Tap {
 		c.shared[d] = t
 	}
 	return t
-}
-
-func (c *copier) miss(path string, why Reason) {
-	if m := (Missed{path, why}); !slices.Contains(c.missed, m) {
-		c.missed = append(c.missed, m)
-	}
 }
 
 func (c *copier) pointer(v reflect.Value, path string) (reflect.Value, bool) {
@@ -137,16 +127,11 @@ func (c *copier) pointer(v reflect.Value, path string) (reflect.Value, bool) {
 
 func (c *copier) fields(v reflect.Value, path string) (own reflect.Value, isNew bool) {
 	own = shallowCopy(v)
-	hasBypass := false
 	for i := range own.NumField() {
 		field := exposed(own.Field(i))
-		hasBypass = hasBypass || mayDraw(field)
 		tapped, isTapped := c.value(field, path+fieldStep(own.Type().Field(i)))
 		field.Set(tapped)
 		isNew = isNew || isTapped
-	}
-	if isNew && hasBypass {
-		c.miss(path, Bypassed)
 	}
 	return own, isNew
 }
@@ -179,16 +164,6 @@ func (c *copier) entries(v reflect.Value, path string) (reflect.Value, bool) {
 		return v, false
 	}
 	return own, true
-}
-
-// mayDraw tells whether a value is a function that takes a random stream or returns a distribution.
-func mayDraw(v reflect.Value) bool {
-	if v.Kind() != reflect.Func || v.IsNil() {
-		return false
-	}
-	takes, returns := slices.Collect(v.Type().Ins()), slices.Collect(v.Type().Outs())
-	return slices.Contains(takes, reflect.TypeFor[*sim.Stream]()) || slices.Contains(takes, reflect.TypeFor[sim.Stream]()) ||
-		slices.Contains(returns, reflect.TypeFor[dist.Distribution]())
 }
 
 // shallowCopy returns a struct, an array or a slice whose parts can be set.

@@ -15,6 +15,6 @@
 // identity.
 //
 // Reflection does not see into functions. A kind that draws through a closure which it has made
-// while it was decoded would bypass its tap, so a function beside a tap is reported as [Missed]
-// if it takes a random stream or returns a distribution.
+// while it was decoded bypasses its tap. Such draws, and those of a distribution that package dist does
+// not know, come only by chance.
 package tails

@@ -23,7 +23,7 @@ measure: {to: 60s}`), nil, systems.Builtin())
 	world := tapped.Scenario.Start(sim.Options{Seed: 1})
 	defer world.Engine.Close()
 	for _, tap := range tapped.Taps {
-		for _, band := range tap.Bands(1e-4, 1e-10) {
+		for _, band := range tap.Withhold(1e-4, 1e-10) {
 			tap.Arm(band.Length)
 			if err := world.Engine.Run(world.Engine.Now().Add(10 * time.Second)); err != nil {
 				panic(err)

@@ -15,23 +15,7 @@ import (
 type Tapped struct {
 	Scenario *experiments.Scenario // the original, if there are no taps
 	Taps     []*Tap                // in the same order for each copy of a scenario
-	Missed   []Missed
 }
-
-// Missed is a place whose rare draws, if it has any, cannot be forced.
-type Missed struct {
-	Path   string
-	Reason Reason
-}
-
-// Reason says why a place is Missed.
-type Reason string
-
-// The reasons.
-const (
-	UnknownTail Reason = "the tail of the distribution is not known"
-	Bypassed    Reason = "a function may draw from the original distribution"
-)
 
 // Install taps each distribution of time that has a rare tail above a length. It looks at the options of
 // the systems, the links, the query and send times of the loads, and the delays that faults add to
@@ -65,10 +49,10 @@ func Install(s *experiments.Scenario, longerThan time.Duration) Tapped {
 	own.Topology = tapIn(c, s.Topology, "links")
 
 	if len(c.taps) == 0 {
-		return Tapped{Scenario: s, Missed: c.missed}
+		return Tapped{Scenario: s}
 	}
 	own.Freeze() // what the original has kept is about other options
-	return Tapped{Scenario: &own, Taps: c.taps, Missed: c.missed}
+	return Tapped{Scenario: &own, Taps: c.taps}
 }
 
 // nameByKeys replaces paths that were made of the names of fields by those of the scenario's keys. It

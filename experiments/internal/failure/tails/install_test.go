@@ -63,9 +63,6 @@ func checkUnchanged(t *testing.T, s *experiments.Scenario, tapped tails.Tapped) 
 	if drawsOf(tapped) != draws {
 		t.Error("the original draws through the taps")
 	}
-	if tapped.Missed != nil {
-		t.Errorf("missed: %v", tapped.Missed)
-	}
 }
 
 func TestUnarmedTapsChangeNoLesson(t *testing.T) {
@@ -170,7 +167,7 @@ func TestAForcedDrawDoesItsHarm(t *testing.T) {
 			}
 			tap, least, most := tapped.Taps[0], 0.0, 0.0
 			if isArmed {
-				tap.ArmAfter(100, tap.Bands(1e-5, 1e-10)[0].Length)
+				tap.ArmAfter(100, tap.Withhold(1e-5, 1e-10)[0].Length)
 				least, most = c.least, c.most
 			}
 			o, err := tapped.Scenario.Run(sim.Options{Seed: 1})
@@ -204,7 +201,7 @@ func TestOnlyTheArmedDrawChanges(t *testing.T) {
 
 func TestAScenarioWithoutRareTailsIsNotCopied(t *testing.T) {
 	s := decoded(t, stalledSync, "systems.db.disk=5s")
-	if tapped := tails.Install(s, time.Second); tapped.Scenario != s || tapped.Taps != nil || tapped.Missed != nil {
+	if tapped := tails.Install(s, time.Second); tapped.Scenario != s || tapped.Taps != nil {
 		t.Errorf("%+v", tapped)
 	}
 }
@@ -216,11 +213,6 @@ type ring struct {
 	next *ring
 }
 
-type closed struct {
-	time dist.Distribution
-	draw func(*sim.Stream) float64
-}
-
 // ownOptions keep their times in ways that no shipped kind does.
 type ownOptions struct {
 	experiments.Options
@@ -228,23 +220,18 @@ type ownOptions struct {
 	unknown dist.Distribution
 	typed   ownLaw
 	ring    *ring
-	closed  closed
 }
 
-func TestOwnOptionsAreTappedOrReported(t *testing.T) {
+func TestOwnOptionsAreTapped(t *testing.T) {
 	s, tail := decoded(t, stalledSync, "systems.db.disk=1ms"), dist.Pareto(time.Millisecond, 1)
 	o := &ownOptions{
 		Options: s.Systems[0].Options, byName: map[string]dist.Distribution{"get": tail}, unknown: ownLaw{tail}, typed: ownLaw{tail},
-		ring: &ring{time: tail}, closed: closed{tail, tail.Sample},
+		ring: &ring{time: tail},
 	}
 	o.ring.next, s.Systems[0].Options = o.ring, o
 	tapped := tails.Install(s, time.Second)
-	want := []tails.Missed{
-		{Path: "systems.db.unknown", Reason: tails.UnknownTail}, {Path: "systems.db.typed", Reason: tails.UnknownTail},
-		{Path: "systems.db.closed", Reason: tails.Bypassed},
-	}
-	if !slices.Equal(tapped.Missed, want) {
-		t.Errorf("%v, want %v", tapped.Missed, want)
+	if paths := pathsOf(tapped); slices.Contains(paths, "systems.db.unknown") || slices.Contains(paths, "systems.db.typed") {
+		t.Errorf("a distribution whose tail is not known has a tap: %q", paths)
 	}
 	if !slices.Contains(pathsOf(tapped), "systems.db.get") || o.byName["get"] != tail {
 		t.Errorf("the taps are %q, and the original has a %T", pathsOf(tapped), o.byName["get"])

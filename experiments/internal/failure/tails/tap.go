@@ -19,6 +19,7 @@ type Tap struct {
 	draws  int64
 	forced int64 // the number of the draw that returns length, from 1
 	length time.Duration
+	cut    time.Duration // longer draws are withheld; 0: none is
 }
 
 // Draws returns how many there have been. Some kinds draw while they are built, so take a rate from
@@ -39,8 +40,11 @@ func (t *Tap) ArmAfter(skipped int64, length time.Duration) {
 // Armed tells whether the forced draw is still to come.
 func (t *Tap) Armed() bool { return t.draws < t.forced }
 
-// Bands returns the Bands of the distribution, above the length that Install was given.
-func (t *Tap) Bands(mostChance, leastChance float64) []Band {
+// Withhold returns the Bands of the distribution, above the length that Install was given. From then on
+// such draws come only when they are armed. Otherwise the mean takes their place, so that none counts twice.
+func (t *Tap) Withhold(mostChance, leastChance float64) []Band {
+	mostChance = min(mostChance, rareBelow)
+	t.cut = componentsOf(t.original, 1).exceededWith(mostChance, t.longerThan)
 	return Bands(t.original, t.longerThan, mostChance, leastChance)
 }
 
@@ -51,6 +55,9 @@ func (t *Tap) Sample(s *sim.Stream) float64 {
 	t.draws++
 	if t.draws == t.forced {
 		return float64(t.length)
+	}
+	if t.cut > 0 && drawn > float64(t.cut) {
+		return min(t.Mean(), float64(t.cut))
 	}
 	return drawn
 }

@@ -83,7 +83,8 @@ func (w *watch) follow(d time.Duration) {
 			left = left || size > w.stage.levels[i]+(c.peaks[i]-w.stage.levels[i])/parts
 		}
 		// What is owed to a machine that is still down stays, and the wait for it is no catching up.
-		if c.stalled = min(c.stalled+piece, w.now().Sub(w.changed)); c.draining && (grown < c.low || len(w.inForce) == 0) {
+		c.stalled = min(c.stalled+piece, w.now().Sub(w.changed))
+		if c.draining && (grown < c.low || len(w.inForce) == 0) {
 			w.out.Backlog.Drained += c.stalled.Seconds() / watched
 			if grown < c.low {
 				w.drains[len(w.drains)-1].To = w.now() - sim.Time(piece)

@@ -89,7 +89,8 @@ func (b *Bench) Drive(world *experiments.World, scaling time.Duration) (*Driver,
 		w.learnCost()
 		w.thin(max(0, sim.Time(scaling).Sub(w.now())))
 	}
-	if w.pace(1); !b.open {
+	w.pace(1)
+	if !b.open {
 		stage.rate, w.offering = 1, 1 // levels are compared by requests, for which seconds stand then
 	}
 	return &Driver{bench: b, p: phase{watch: w}, onset: w.mark()}, w.err

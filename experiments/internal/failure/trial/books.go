@@ -14,12 +14,14 @@ type books struct {
 	untilChange ledger.Ledger // as it was when a blow last began or ended
 	opened      sim.Time      // the warm-up ended
 	changes     int           // since then
+	change      int           // the place of the latest among those of the trial
+	skips       []skippedPhase
 }
 
 // place is an instant of a run, as its ledger dates it.
 type place struct {
-	phase   int
-	elapsed time.Duration
+	phase, faults int
+	elapsed       time.Duration
 }
 
 // openBooks begins a new ledger. Nothing before now counts.
@@ -28,14 +30,14 @@ func (w *watch) openBooks() { w.books = books{opened: w.now().Add(w.skipped)} }
 // elapsed returns the time since the books were opened, with that which was skipped.
 func (w *watch) elapsed() time.Duration { return w.now().Add(w.skipped).Sub(w.opened) }
 
-func (w *watch) place() place { return place{w.changes, w.elapsed()} }
+func (w *watch) place() place { return place{w.changes, len(w.inForce), w.elapsed()} }
 
 // book adds a charge about the run as a whole, or one that has its own time.
 func (w *watch) book(c ledger.Charge) { w.ledger = w.ledger.With(c) }
 
 // bookAt adds a charge whose time begins at a place.
 func (w *watch) bookAt(at place, c ledger.Charge) {
-	c.Phase, c.At = at.phase, at.elapsed
+	c.Phase, c.Faults, c.At = at.phase, at.faults, at.elapsed
 	w.book(c)
 }
 

@@ -48,6 +48,7 @@ func (s *Stage) watchCalm(t *Trial) (err error) {
 	if failsInBursts := utilisation > queueing && seen.Plus(s.normal).MayReach(s.lag); failsInBursts {
 		t.Sampled /= correlation(utilisation, queueing)
 	}
+	undone.Tidal = s.isTidal()
 	t.Undone, t.Sales, t.Lost = undone, sales, float64(t.Lost*seconds)/length.Seconds()
 	t.keep(year)
 	t.atStake = whole - t.Yield.Seconds
@@ -70,11 +71,16 @@ func (w *watch) workOfYear(flows []*flow) ledger.Ledger {
 			w.ledger[i].Seconds = 0
 		}
 	}
-	if w.stage.day > 0 && slices.ContainsFunc(w.stage.routines, func(r routine) bool { return r.strained }) {
+	if w.stage.isTidal() {
 		flows = w.peakFlows()
 	}
 	w.chargeOverload(flows)
 	return w.ledger.Only(ledger.Work)
+}
+
+// isTidal tells whether work was not seen to keep up at the peak of a daily load.
+func (s *Stage) isTidal() bool {
+	return s.day > 0 && slices.ContainsFunc(s.routines, func(r routine) bool { return r.strained })
 }
 
 // awaitLateLosses lets the timers run out, if that is cheap. What fails now and then may be lost only much

@@ -36,7 +36,8 @@ func (w *watch) countWitnesses() {
 				if e.Invoke.Add(usual) > drain.To {
 					break
 				}
-				if w.out.Backlog.Sent++; !e.Succeeded() || e.Return.Sub(e.Invoke) > usual {
+				w.out.Backlog.Sent++
+				if !e.Succeeded() || e.Return.Sub(e.Invoke) > usual {
 					w.out.Backlog.Delayed++
 				}
 			}

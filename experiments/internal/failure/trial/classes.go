@@ -167,7 +167,8 @@ func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 	var widen func([]experiments.Selector)
 	widen = func(selectors []experiments.Selector) {
 		for _, g := range selectors {
-			if widen(g.Any); g.Any == nil {
+			widen(g.Any)
+			if g.Any == nil {
 				all = append(all, rates.Candidates(w, *r.Fault, g.Name)...)
 			}
 		}

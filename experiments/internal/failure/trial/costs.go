@@ -76,7 +76,8 @@ func (s *Stage) setBudget() error {
 	if s.Work == 0 {
 		s.Work = max(workDefault, ample*s.needs())
 	}
-	if s.Work = max(s.Work, WorkMin); s.Work < s.needs() {
+	s.Work = max(s.Work, WorkMin)
+	if s.Work < s.needs() {
 		return &Shortfall{s.needs()}
 	}
 	s.allowance = 2*s.shortTrial() + s.workOf(s.scrapes)

@@ -96,7 +96,8 @@ func (s *Stage) tryJump() error {
 		if o.Cycle == 0 && !o.Short {
 			return o.Pending(judge.Counting, judge.Reacting)
 		}
-		if reacted = w.hour == atPeak; reacted {
+		reacted = w.hour == atPeak
+		if reacted {
 			return judge.Pending{}
 		}
 		return judge.Pending{Cause: judge.Counting}

@@ -55,7 +55,8 @@ func (s *Stage) setStage() error {
 	}
 	for i := range stage.Loads {
 		l, d := &stage.Loads[i], &s.demands[i]
-		if d.lasts = l.Script == nil && l.To >= s.Scenario.Window.To; d.lasts {
+		d.lasts = l.Script == nil && l.To >= s.Scenario.Window.To
+		if d.lasts {
 			l.To, s.opening = sim.Never, max(s.opening, time.Duration(l.From))
 		} else if l.Script == nil {
 			s.opening = max(s.opening, time.Duration(l.To))
@@ -127,7 +128,8 @@ func (s *Stage) setMeasures() {
 	}
 	stage.Measures = slices.Clone(s.losses)
 	for _, x := range s.Rules {
-		if stage.AddMeasure(x.Expression); x.Expression.Measure.Histories && !slices.ContainsFunc(s.losses, func(e experiments.Expression) bool { return e.Text == x.Expression.Text }) {
+		stage.AddMeasure(x.Expression)
+		if x.Expression.Measure.Histories && !slices.ContainsFunc(s.losses, func(e experiments.Expression) bool { return e.Text == x.Expression.Text }) {
 			stage.Recorded = nil
 		}
 	}
@@ -198,7 +200,8 @@ func (d *demand) level(at float64) float64 {
 
 // pace gives the loads their levels, times a factor.
 func (w *watch) pace(factor float64) {
-	if w.offering = 0; w.operator != nil {
+	w.offering = 0
+	if w.operator != nil {
 		w.operator.Pace(factor)
 	}
 	for i := range w.stage.demands {
@@ -210,7 +213,8 @@ func (w *watch) pace(factor float64) {
 				}
 			}
 			w.rates[i] = float64(level * d.rate)
-			if w.world.Groups[i].Pace(float64(level * factor)); d.counted {
+			w.world.Groups[i].Pace(float64(level * factor))
+			if d.counted {
 				w.offering += w.rates[i]
 			}
 		}

@@ -27,11 +27,11 @@
 //
 //   - stage, risk, demand, survey, classes, leaders, day, costs, memory: the survey.
 //   - spec, response: the values that go in and come out.
-//   - run, play, calm, stress, provoke, burst: the sorts of trials.
+//   - run, play, calm, stress, provoke, burst, soak, rare: the sorts of trials.
 //   - begin, failovers, drift, layouts, scaling: a world as the year has it.
 //   - watch, gauges, levels, backlog, catchup, view: what a run reads from its world.
 //   - phase, thin, stride, skip, erratic, recovery: how it carries out a decision.
-//   - books: its ledger.
+//   - books, states: its ledger, and the lasting states in that.
 //   - follow, flow, fluid, undone: the work behind the answers.
 //   - rules, pool, shares, renewal, operator, stock: what else a year judges.
 //   - bench, driver: the same machinery for nines spof.
@@ -59,6 +59,7 @@
 //   - phase: the time from one beginning or end of a fault to the next.
 //   - gap: a part of a phase that is skipped, or that goes by at a thin load.
 //   - stress: a trial of the worst case of a mode, which may provoke a collapse.
+//   - soak: a trial that holds one state at the real load for long.
 //   - collapse: an overload that outlasts its cause (Bronson et al., Metastable Failures in
 //     Distributed Systems, HotOS 2021).
 //   - work: what a request leaves to be done. Of a trial: simulated events.

@@ -35,7 +35,8 @@ func (w *watch) moveProcesses() {
 	})
 	var all, rarest float64
 	for i, r := range risks {
-		if all += r.PerYear; i == 0 || r.PerYear < rarest {
+		all += r.PerYear
+		if i == 0 || r.PerYear < rarest {
 			rarest = r.PerYear
 		}
 	}

@@ -68,7 +68,8 @@ func (d *Driver) Stride(until sim.Time) error {
 // succeeds. Where a system acts on the number of requests, it runs the real load instead.
 func (d *Driver) Outage(to sim.Time) error {
 	p := &d.p
-	if p.read(); p.outlook.Metered {
+	p.read()
+	if p.outlook.Metered {
 		return d.Advance(to)
 	}
 	served := p.probes.Offered - p.probes.Bad
@@ -145,7 +146,8 @@ func (d *Driver) ProvokeWhileShort(earlier Stalls) (Stalls, error) {
 
 func (d *Driver) provoking(earlier Stalls, provoke func()) (Stalls, error) {
 	p := &d.p
-	if p.stage.utilisations = earlier.healthy; len(p.inForce) == 0 {
+	p.stage.utilisations = earlier.healthy
+	if len(p.inForce) == 0 {
 		p.stage.utilisations = d.sinceOnset().utilisations()
 	}
 	p.out.Provocation, p.stalledAt = earlier.Provocation, earlier.stalledAt

@@ -37,7 +37,8 @@ func (p *phase) watchChance(before quietState) (risk float64, changed bool) {
 	}
 	sample := p.seen.Latest
 	flipped := p.world.Transitions() != before.transitions && before.outlook.Cycle == 0 && p.differsNow(before.window)
-	if risk, changed = p.awaitTriggers(before); changed {
+	risk, changed = p.awaitTriggers(before)
+	if changed {
 		return 0, true
 	}
 	p.out.Erratic, p.seen.Latest = p.out.Erratic || flipped || p.hasNearMiss(), sample

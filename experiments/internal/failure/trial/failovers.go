@@ -74,7 +74,8 @@ func (w *watch) moveLeaders() {
 		}
 		m := s.leaderRisks[i]
 		if w.replay(s.Draw(s.Risks[m.risk], m.turn, 0, &draws), earlierNumber(&draws)) {
-			if played++; played == failoversEach*len(s.led) {
+			played++
+			if played == failoversEach*len(s.led) {
 				count = min(count, n+1+int64(draws.Below(uint64(n+2))))
 			}
 		}
@@ -100,7 +101,8 @@ func (w *watch) replay(in modes.Incident, number uint64) (played bool) {
 			continue
 		}
 		var end func()
-		if w.as(c, func() { end = w.world.Strike(b, c.number) }); end != nil {
+		w.as(c, func() { end = w.world.Strike(b, c.number) })
+		if end != nil {
 			w.awaitLeaders(b.For, nil)
 			w.as(c, end)
 			w.awaitLeaders(experiments.Endless, nil)

@@ -101,7 +101,8 @@ func (f *flow) add(sent sim.Time, r fates.Result, held bool) {
 		return int(math.Ceil(flowParts * float64(max(0, t-f.From)) / float64(f.To-f.From)))
 	}
 	f.backlog.Add(sent, r)
-	if f.sizes[part(sent)]++; sent > f.From {
+	f.sizes[part(sent)]++
+	if sent > f.From {
 		f.fates.Add(r.Fate)
 		f.answered, f.held = f.answered+1, f.held+oneIf(held)
 	}

@@ -172,7 +172,8 @@ func (w *watch) drainAfter(load int, g *gap, c course, upper, lower float64) (d 
 	}
 	affected := float64(came * f.affected())
 	d = drain{seconds: to.Sub(from).Seconds(), waiting: 1, losing: max(0, lost/max(1, came)-w.stage.wasted)}
-	if d.capacity = max(1, c.size(from)-c.size(to)+affected) / max(divisorMin, d.seconds); held < affected {
+	d.capacity = max(1, c.size(from)-c.size(to)+affected) / max(divisorMin, d.seconds)
+	if held < affected {
 		d.waiting = held / affected
 	}
 	return d
@@ -201,7 +202,8 @@ func (w *watch) integrate(f *fluid, load int, c course, unsure bool) (behind flo
 		}
 		simulate(g.at)
 		seen := g.flows[load]
-		if f.hour = g.hour; !seen.grows() {
+		f.hour = g.hour
+		if !seen.grows() {
 			steady(g.length, seen.waiting())
 		} else if unsure || !g.heals {
 			f.pass(g.length, seen.growth()*seen.rate, c.size(g.at), max(0, seen.affected()-seen.harm()))

@@ -129,7 +129,8 @@ func (p *phase) nextGap(work int64) gap {
 
 // leave notes that a gap was skipped, and whether jobs may have expired meanwhile.
 func (p *phase) leave(g gap, length time.Duration) {
-	if g.length = length.Seconds(); length > 0 {
+	g.length = length.Seconds()
+	if length > 0 {
 		p.gaps = append(p.gaps, g)
 	}
 	for i := range p.stage.staged.Systems {
@@ -145,8 +146,10 @@ func (p *phase) leave(g gap, length time.Duration) {
 
 // readWork returns the state of what answered requests have left to be done.
 func (p *phase) readWork() (work steady.Work) {
-	if thinsNothing := max(p.outlook.Until, p.outlook.ExpiresTo) <= p.now() && p.outlook.Cycle == 0; thinsNothing {
-		return work // only a thin load asks, and this reads all requests again
+	// This reads all requests again, and only a wait that may be thinned depends on it.
+	mayThin := max(p.outlook.Until, p.outlook.ExpiresTo) > p.now() || p.outlook.Cycle > 0
+	if !mayThin {
+		return work
 	}
 	for _, load := range p.stage.followed {
 		f := p.flowOf(load, p.steadySince())

@@ -74,11 +74,13 @@ func (s *Stage) findLeaderRisks(w *experiments.World) {
 			}
 		}
 	}
-	if s.sites = 1; s.leaderRisks != nil {
+	s.sites = 1
+	if s.leaderRisks != nil {
 		s.sites = len(s.leaderSites)
 	}
 	s.sharesNodes = placement.SharesNodes(w)
-	if s.drifts = drifts(w); s.drifts {
+	s.drifts = drifts(w)
+	if s.drifts {
 		s.sites = max(s.sites, len(s.staged.Sites))
 	}
 	s.distant = s.sites > 1 && s.sitesDiffer()

@@ -52,7 +52,8 @@ type shift struct {
 // beginShift keeps the operator away from all faults but those of the trial.
 func (w *watch) beginShift() {
 	if operator := w.world.Operator(); operator != nil {
-		if operator.Direct(); w.stage.Mistakes != nil {
+		operator.Direct()
+		if w.stage.Mistakes != nil {
 			w.operator, w.assigned = operator, make(map[uint64]*experiments.Episode)
 		}
 	}
@@ -91,13 +92,15 @@ func (p phase) passActs() (quiet bool) {
 		if d := p.duty(); p.last() && d.Mistaken {
 			one.left = max(1, d.Next)
 		}
-		if quiet = one.pass(); !p.acted() && one.last() == p.last() {
+		quiet = one.pass()
+		if !p.acted() && one.last() == p.last() {
 			return quiet && !p.duty().Mistaken
 		}
 		p.acts, p.inForce = p.duty().Acts, slices.DeleteFunc(p.inForce, p.cutShort)
 		p.noteChange()
 		if !p.last() {
-			if p.left, p.relieved = one.left, !p.pending(); p.left <= 0 || p.relieved {
+			p.left, p.relieved = one.left, !p.pending()
+			if p.left <= 0 || p.relieved {
 				break
 			}
 		}
@@ -127,6 +130,7 @@ func (p *phase) skip(share float64) (skipped time.Duration) {
 		p.during(func() { skipped = p.operator.Skip(p.left) })
 	}
 	p.assume(at, ledger.Skipped, share, skipped)
+	p.noteSkipped(skipped, share)
 	p.out.Steady, p.skipped = p.out.Steady+p.worth(skipped), time.Duration(sim.Time(p.skipped).Add(skipped))
 	p.spend(skipped)
 	p.assumeTraffic(skipped, 0)

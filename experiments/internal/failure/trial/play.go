@@ -126,7 +126,8 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 		case load:
 			*end = func() {}
 		default:
-			if *end = w.world.Strike(c.Blow, c.number); *end != nil {
+			*end = w.world.Strike(c.Blow, c.number)
+			if *end != nil {
 				w.assign(c)
 			}
 		}
@@ -136,6 +137,7 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 		}
 	})
 	w.noteChange()
+	w.change = c.place
 }
 
 // noteChange begins the time in which the systems react to something.
@@ -160,7 +162,8 @@ func (w *watch) passHours(p phase, hour float64) (quiet bool) {
 	length := p.left / parts
 	for part := range parts {
 		one := p
-		if w.hour = hour; !p.last() {
+		w.hour = hour
+		if !p.last() {
 			one.left, one.later = length, p.later+(parts-1-part)*length
 			w.hour += (part*length + w.part(length)).Seconds()
 		}
@@ -168,7 +171,8 @@ func (w *watch) passHours(p phase, hour float64) (quiet bool) {
 		if len(w.inForce) > 0 && !p.last() {
 			w.faulty, w.faultyWorth = w.faulty+length.Seconds(), w.faultyWorth+w.worth(length)
 		}
-		if quiet = one.passActs(); w.relieved {
+		quiet = one.passActs()
+		if w.relieved {
 			break
 		}
 	}

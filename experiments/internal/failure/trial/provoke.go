@@ -53,7 +53,8 @@ func (p Provocation) Why() ledger.Cause {
 func (p *phase) provokeWhileShort() {
 	if v := &p.out.Provocation; p.stress != nil && p.stress.Provoke && !p.cancels && v.Outcome == Unprovoked {
 		began, from := p.now(), p.events()
-		if p.provoke(steady.FailoverMax); v.Outcome == Collapses {
+		p.provoke(steady.FailoverMax)
+		if v.Outcome == Collapses {
 			v.Outcome = CollapsesWhileShort
 		}
 		p.spend(min(p.left, p.now().Sub(began)))
@@ -75,7 +76,8 @@ func (w *watch) provoke(timers time.Duration) {
 	defer func() { w.ledger, w.stalledTo = charges, w.now() }()
 	w.run(max(0, max(w.thinTo, w.changed).Add(w.stage.lag).Sub(w.now())))
 	before, utilisations := w.run(2*w.step()), w.utilisations()
-	if v.Outcome = max(v.Outcome, Recovers); before.Share() > steady.Stopped {
+	v.Outcome = max(v.Outcome, Recovers)
+	if before.Share() > steady.Stopped {
 		return
 	}
 	if w.stalledAt == nil {
@@ -206,7 +208,8 @@ func (w *watch) recovers(before steady.Window, stall, timers time.Duration) bool
 	var cycles time.Duration // a breaker that has just closed no longer tells of them
 	for low, good := first, 0; w.err == nil; {
 		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/closeLookPart)))
-		if good++; seen.Share() > before.Share()+tolerance && seen.Worse(before) {
+		good++
+		if seen.Share() > before.Share()+tolerance && seen.Worse(before) {
 			good = 0
 		}
 		queued, o := w.inQueues(ended), w.prospect(ended)

@@ -18,6 +18,7 @@ type Response struct {
 	Events int64
 
 	Course
+	Main    MainState
 	Backlog Backlog
 	Sales   []StockUse // by system, without a fault
 
@@ -49,6 +50,8 @@ type Course struct {
 	Thinned   float64 // those of them at a thin load
 	Steady    float64 // seconds that were skipped
 	Weight    float64 // the load while the faults lasted, by the mean load
+
+	Held time.Duration // for so long a soak has held its state
 
 	Sampled    float64 // independent requests that stand for the Steady time
 	Resolution float64 // the most seconds of the Transient for which one request stands, or that fail together by chance

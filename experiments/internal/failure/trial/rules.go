@@ -130,7 +130,8 @@ func (w *watch) rule(x experiments.Expectation, account ledger.Account, o *exper
 	if system := e.Args["system"]; contract.IsLoss(e) && retention(w.stage.staged.System(system)).Age != experiments.Endless && cmp.Or(e.Args["how"], "expired") == "expired" {
 		broken, unknown = contract.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
 	}
-	switch r.Hidden = EndedEarly; {
+	r.Hidden = EndedEarly
+	switch {
 	case slices.ContainsFunc(w.gaps, func(g gap) bool { return g.hidesStaleReads(x) }):
 		unknown = true
 	case contract.IsNever(x) && !unknown:
@@ -141,7 +142,8 @@ func (w *watch) rule(x experiments.Expectation, account ledger.Account, o *exper
 	case e.Unit() == experiments.Share && !e.Measure.Whole && !hasParts(e.Measure):
 		unknown = !q.Defined() && w.harm().Seconds > 0 // its window is longer than the trial
 	}
-	if r.Evidence = judge.Examine(x, q); broken {
+	r.Evidence = judge.Examine(x, q)
+	if broken {
 		r.Evidence = judge.Evidence{Broken: 1}
 	} else if unknown && r.Broken == 0 {
 		r.Evidence = judge.Evidence{Unknown: 1}

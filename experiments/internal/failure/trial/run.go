@@ -28,7 +28,8 @@ func (s *Stage) Run(spec Spec) (t Trial, err error) {
 	if s.watchesStaleness() { // a thin load writes fewer keys
 		t.Load = max(t.Load, steady.Transients)
 	}
-	if err = s.simulate(&t); err == nil && t.misled && t.Load < steady.Transients {
+	err = s.simulate(&t)
+	if err == nil && t.misled && t.Load < steady.Transients {
 		wasted := t.Events
 		t.Load = steady.Transients
 		err = s.simulate(&t)
@@ -46,6 +47,8 @@ func (s *Stage) Run(spec Spec) (t Trial, err error) {
 
 func (s *Stage) simulate(t *Trial) error {
 	switch {
+	case t.Soak != nil:
+		return s.soak(t)
 	case t.Stress != nil:
 		return s.stress(t)
 	case len(t.Incidents) == 0:
@@ -129,7 +132,7 @@ func (r *Response) include(other Response, run ledger.Run, sign float64) {
 // WithHazards returns a sample with the doubts about what it cannot see. These depend on the rates, so
 // stages that share a trial must each add their own.
 func (s *Stage) WithHazards(t Trial) Trial {
-	if t.Stress == nil && !t.TooLarge() {
+	if t.Stress == nil && t.Soak == nil && !t.TooLarge() {
 		t.keep(t.Ledger.With(s.bounds.Charges(hazard.Trial{Draft: t.Draft, Harms: t.Harms(), Steady: t.Steady, AtStake: t.atStake})...))
 	}
 	return t

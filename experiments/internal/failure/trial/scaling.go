@@ -112,7 +112,8 @@ func (s *Stage) findRescaling(w *experiments.World) {
 // learnCost measures the first requests, unless the survey has. From then on, the autoscalers are told of a thin load.
 func (w *watch) learnCost() {
 	const gentle = 0.25 // of the load, which too few pods can bear, too
-	if w.restartGauges(); w.stage.perRequest != nil {
+	w.restartGauges()
+	if w.stage.perRequest != nil {
 		w.perRequest = slices.Clone(w.stage.perRequest)
 		return
 	}

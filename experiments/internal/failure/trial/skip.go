@@ -17,7 +17,7 @@ func (p *phase) fastForward(length time.Duration, until sim.Time) {
 	p.slice(length)
 	p.seen.NoteBreak()
 	p.read()
-	p.seen.Backlogs.Queued = ""
+	p.seen.Backlogs.Queued = nil
 	if p.left < in.SliceMin()+in.Lead()+in.Step || until.Sub(p.now()) < in.SliceMin() {
 		p.look(in.Lead()) // what comes next is watched at the real load
 	}
@@ -45,7 +45,7 @@ func (p *phase) slice(length time.Duration) float64 {
 }
 
 // finish skips the rest of the phase. It measures the share that fails anew, because the windows
-// before were chosen for looking steady. If that shows a leak or a cycle, the phase is not over.
+// before were chosen for looking steady. If that shows a growing queue, a leak or a cycle, the phase is not over.
 func (p *phase) finish() (quiet, over bool) {
 	failing := p.fails(p.seen.Latest) && !steady.InUsualWaves(p.view())
 	before := p.beforeSample()
@@ -55,7 +55,7 @@ func (p *phase) finish() (quiet, over bool) {
 		return false, false
 	}
 	p.awaitData()
-	if _, fills := steady.Filling(p.view()); fills {
+	if steady.AwaitFilling(p.view()).Why != nil {
 		return false, false
 	}
 	full := steady.FullAt(p.view())
@@ -90,7 +90,8 @@ func (p *phase) noteSettled(until sim.Time) {
 
 // sample returns the share of the requests that fail in a steady state.
 func (p *phase) sample() float64 {
-	length, in := p.stage.whole(max(p.step(), min(p.seen.Since/steady.LookPart, steady.Span(sampleRequests/p.stage.rate)))), p.setting()
+	in, enough := p.setting(), steady.Span(sampleRequests/p.stage.rate)
+	length := p.stage.whole(max(in.Step, min(p.seen.Since/steady.LookPart, enough)))
 	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
 		cycle = steady.CyclesWatched*cycle + p.part(cycle)
 		fits := cycle/steady.Slices >= in.SliceMin() && cycle+in.Lead() < p.left
@@ -168,7 +169,8 @@ func (p *phase) keepInStep() {
 // pile notes the backlogs that grow at the end of the phase, of which so much time is skipped.
 func (p *phase) pile(skipped time.Duration) {
 	if p.seen.Backlogs.Sure && !p.last() {
-		p.out.Backlog.Filled, p.out.Backlog.Unfilled = p.out.Backlog.Filled+p.seen.Backlogs.Seconds, p.out.Backlog.Unfilled+skipped.Seconds()
+		p.out.Backlog.Filled += p.seen.Backlogs.Seconds
+		p.out.Backlog.Unfilled += skipped.Seconds()
 		p.catch.expect(p.seen.Backlogs.Grows, steady.Sizes(p.outlook.Outlooks))
 	}
 }

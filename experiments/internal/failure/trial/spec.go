@@ -23,7 +23,9 @@ type Spec struct {
 	Layout      modes.Layout // of the pods on shared nodes; nil: that of a random instant
 	steady.Effort
 
-	Stress *Stress // nil: it is a fair sample of its mode
+	// With neither of these it is a sample: a fair draw of its mode's incidents.
+	Stress *Stress
+	Soak   *Soak
 }
 
 // Stress makes a trial the worst case of its mode. It has the peak load, and ends in the state in
@@ -48,6 +50,9 @@ func (t Trial) Lengthened(d modes.Draft) (_ Trial, ok bool) {
 		r.All, r.Length = r.All+float64(r.Rate*longer), r.Length+longer
 	}
 	t.Steady += longer
+	if t.Main.Phases != nil {
+		t.Main.Steady, t.Main.Longest = t.Main.Steady+longer, steady.Span(t.Main.Longest.Seconds()+longer)
+	}
 	if t.Backlog.Unfilled > 0 {
 		t.Backlog.Unfilled = max(0, t.Backlog.Unfilled+longer)
 	}

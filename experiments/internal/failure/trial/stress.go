@@ -45,7 +45,8 @@ func deepest(changes []change) (most []change) {
 		case c.ends:
 			inForce = slices.DeleteFunc(inForce, func(begun change) bool { return begun.number == c.number })
 		default:
-			if inForce = append(inForce, c); len(inForce) >= len(most) {
+			inForce = append(inForce, c)
+			if len(inForce) >= len(most) {
 				most = slices.Clone(inForce)
 			}
 		}

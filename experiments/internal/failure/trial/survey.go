@@ -66,7 +66,8 @@ func (s *Stage) measureCosts() error {
 	for d := time.Millisecond; w.events() < enough && w.now().Add(d) < sim.Time(s.opening) && w.err == nil; d += d / 2 {
 		w.advance(d)
 	}
-	if s.opened = dist.Saturate(float64(w.events()) * (float64(s.opening) / float64(max(1, w.now())))); s.opening > 0 && s.Work > 0 {
+	s.opened = dist.Saturate(float64(w.events()) * (float64(s.opening) / float64(max(1, w.now()))))
+	if s.opening > 0 && s.Work > 0 {
 		if needs := s.leastTrials() * s.opened; needs > max(s.Work, WorkMin) {
 			w.world.Engine.Close()
 			return &Shortfall{needs + needs/2}
@@ -101,7 +102,8 @@ func (s *Stage) measureCosts() error {
 	for _, name := range outlook.Silent {
 		silent = append(silent, fmt.Sprintf("%q (kind %s)", name, s.staged.System(name).Kind.Kind))
 	}
-	if s.silent = words.List(silent, "and"); silent != nil && s.Watch == 0 {
+	s.silent = words.List(silent, "and")
+	if silent != nil && s.Watch == 0 {
 		s.remark(caveat.About(caveat.NoOutlook, s.silent))
 	} else if silent != nil {
 		s.remark(caveat.About(caveat.AssumedSettling, s.silent, sim.FormatDuration(s.Watch)))
@@ -123,7 +125,8 @@ func (s *Stage) watchNormal() error {
 	plain, err := s.warmOnce(0)
 	if err == nil && plain.leadIn > 0 && plain.normal.Share() > suspect {
 		var gentle faultFree
-		if gentle, err = s.warmOnce(min(plain.warmUp, rampWindows*s.shortest)); gentle.normal.Share() < plain.normal.Share()/2 {
+		gentle, err = s.warmOnce(min(plain.warmUp, rampWindows*s.shortest))
+		if gentle.normal.Share() < plain.normal.Share()/2 {
 			plain = gentle
 			s.remark(caveat.New(caveat.ColdStart, nil))
 		}

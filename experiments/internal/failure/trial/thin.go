@@ -104,7 +104,8 @@ func (p *phase) awaitThinly() {
 	if p.repairs && p.catch.peaks != nil { // only the real load shows how fast a backlog is worked off
 		first := min(p.left, p.stage.lag+p.step())
 		p.run(first)
-		if p.spend(first); p.catch.draining {
+		p.spend(first)
+		if p.catch.draining {
 			return
 		}
 	}

@@ -16,6 +16,7 @@ type Undone struct {
 	Declined      float64 // the share of the requests, in a run without faults
 	Piled, Behind float64 // bad seconds that waited in skipped time; seconds of their catching up
 	Ripens        float64 // the age at which work that waits comes to harm, if any has piled up
+	Tidal         bool    // it piles up at the peak of each day, and is worked off later
 }
 
 // workHarm returns the harm of some requests, of which there may be from low to high.
@@ -82,7 +83,8 @@ func (w *watch) chargeGap(load int, g *gap) {
 	var all, later fates.Counts // of the sample; of those that still waited at the next change
 	for sent, r := range w.answered(load) {
 		if within(g.sample, sent) {
-			if all.Add(r.Fate); r.At > g.until {
+			all.Add(r.Fate)
+			if r.At > g.until {
 				later.Add(r.Fate)
 			}
 		}
@@ -123,8 +125,11 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	if f := w.stage.routines[load].overload; f == nil {
 		middle, tail = w.drainAfter(load, largest, c, 1-edge, edge), w.drainAfter(load, largest, c, edge, dregs)
 		likely.capacity = middle.capacity
-	} else if likely.capacity = w.stage.newFluid(load, f).capacity; likely.spare() <= 0 {
-		return // the time without faults has the doubt about all that waits
+	} else {
+		likely.capacity = w.stage.newFluid(load, f).capacity
+		if likely.spare() <= 0 {
+			return // the time without faults has the doubt about all that waits
+		}
 	}
 	worst := likely
 	if w.mayExpire { // work that waits in several places names only one

@@ -19,11 +19,33 @@ func (p *phase) read() {
 	p.longestCycle = max(p.longestCycle, p.outlook.Cycle)
 	p.readLevels()
 	putsOff := len(p.inForce) > 0 && !p.catch.draining
-	p.seen.Backlogs.Note(p.seen.Since, p.outlook.Outlooks, p.setting(), putsOff, p.strode)
+	p.seen.Backlogs.Note(p.seen.Since, p.withServedQueues(p.outlook.Outlooks), p.setting(), putsOff, p.strode)
 	stopped := p.seen.Since-p.seen.Backlogs.Shrank > max(stoppedAfter*p.step(), p.seen.Since/2)
 	if p.catch.draining && stopped {
 		p.catch.draining, p.catch.peaks = false, steady.Sizes(p.outlook.Outlooks)
 	}
+}
+
+// withServedQueues returns some outlooks in which all that waits for a working disk or core is a queue, and no
+// backlog. The longer it gets, the longer each request waits in it, until they miss their deadlines. At a paused
+// machine or a stuck disk they have missed these from the start, so that its growth changes nothing.
+func (w *watch) withServedQueues(outlooks []experiments.Outlook) []experiments.Outlook {
+	var served int64
+	for _, n := range w.world.Cluster.All() {
+		if n.Paused() {
+			continue
+		}
+		served += n.Waiting()
+		for _, d := range n.Disks() {
+			if d.Queue() > 0 && d.Speed() > 0 {
+				served += d.Queue()
+			}
+		}
+	}
+	outlooks = slices.Clone(outlooks)
+	shared := &outlooks[len(outlooks)-1]
+	shared.Backlog, shared.Queued = shared.Backlog-served, shared.Queued+served
+	return outlooks
 }
 
 // observe returns the view for the next decision.

@@ -101,6 +101,12 @@ func (w *watch) now() sim.Time { return w.world.Engine.Now() }
 
 func (w *watch) events() int64 { return int64(w.world.Engine.Processed()) }
 
+// work returns the events of the run, and as many as take about as long as building its world.
+func (w *watch) work() int64 {
+	const perMachine = 100
+	return w.events() + perMachine*w.world.Network.Endpoints()
+}
+
 // part draws a span that is no longer than d.
 func (w *watch) part(d time.Duration) time.Duration {
 	return steady.Span(float64(w.draws.Float64() * d.Seconds()))
@@ -154,7 +160,8 @@ func (w *watch) count(seen *steady.Window, who user, took float64, succeeded boo
 		seen.Again++
 	}
 	if !succeeded {
-		if seen.Bad, w.failed[who] = seen.Bad+1, true; again {
+		seen.Bad, w.failed[who] = seen.Bad+1, true
+		if again {
 			seen.BadAgain++
 		}
 	}
@@ -166,7 +173,8 @@ func (w *watch) waitWork() int64 { return max(w.stage.allowance, w.effort.Patien
 // sumUpCourse completes the response by how the time went.
 func (w *watch) sumUpCourse() {
 	o := &w.out
-	if o.Weight = 1; w.faulty > 0 {
+	o.Weight = 1
+	if w.faulty > 0 {
 		o.Weight = w.faultyWorth / w.faulty
 	}
 	o.Transient = float64(max(1, o.Weight) * w.now().Sub(w.start).Seconds())
@@ -199,15 +207,16 @@ func (w *watch) leftOut() product.Skipped {
 
 // close ends the run.
 func (w *watch) close() (Response, error) {
-	const workPerMachine = 100 // of building it
 	defer w.world.Engine.Close()
-	w.out.Events = w.events() + workPerMachine*w.world.Network.Endpoints()
+	w.out.Events = w.work()
 	if w.err != nil {
 		return w.out, w.err
 	}
 	w.endCatchUp()
 	w.countWitnesses()
 	w.sumUpCourse()
+	w.out.Main = mainStateOf(w.skips)
+	w.out.Undone.Tidal = w.stage.isTidal()
 	for _, load := range w.stage.followed {
 		w.chargeRun(load)
 	}
@@ -246,7 +255,7 @@ func (w *watch) untilRepair() Response {
 	work.Less, work.More = work.Seconds-least, most-work.Seconds
 	r := Response{
 		Undone: Undone{Piled: o.Undone.Piled, Ripens: o.Undone.Ripens}, Lost: 1, LostIn: o.LostIn,
-		Events: o.Events, Course: o.Course, Rules: o.Rules, Differences: o.Differences, Provocation: o.Provocation,
+		Events: o.Events, Course: o.Course, Main: o.Main, Rules: o.Rules, Differences: o.Differences, Provocation: o.Provocation,
 	}
 	r.keep(charges.Corrected(ledger.Work, work, ledger.WhyDataLost))
 	return r

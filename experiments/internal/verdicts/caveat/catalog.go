@@ -159,6 +159,14 @@ var minor = []entry{
 		text: "The system {parts} does not report when it reaches a steady state. The result holds only if that takes at most {1}.",
 	},
 	{
+		code: Soaked, direction: Optimistic,
+		text: "A soak test (--soak) watched {1} without any fault. Rarer outages are not counted.",
+	},
+	{
+		code: SoakedWithFaults, direction: Optimistic,
+		text: "A soak test (--soak) watched {1} without any fault, and at least {2} of each major fault. Rarer outages are not counted.",
+	},
+	{
 		code: ColdStart, direction: Optimistic,
 		text: "The system cannot start with cold caches under full load. Trials therefore begin after a slow ramp-up.",
 	},

@@ -53,6 +53,8 @@ const (
 	NotMonotonic         Code = "not-monotonic"
 	NoOutlook            Code = "settling-unknown"
 	AssumedSettling      Code = "settling-assumed"
+	Soaked               Code = "soaked"
+	SoakedWithFaults     Code = "soaked-with-faults"
 	ColdStart            Code = "no-cold-start"
 	ProductSetting       Code = "product-setting"
 	LikelyMistake        Code = "likely-mistake"
