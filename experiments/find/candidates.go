@@ -31,6 +31,7 @@ type Options struct {
 	Zone     float64  // of indifference, as a share of what a goal allows; 0: there is none
 	Seed     uint64
 	Rescue   time.Duration // as in year.Options
+	Soak     time.Duration // as in year.Options
 
 	// WithoutRisks lets Most leave out the faults that are rarer than once in a run.
 	WithoutRisks bool

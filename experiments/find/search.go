@@ -50,13 +50,15 @@ type Estimate struct {
 	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
 	unjudged    bool // its verdict is withheld
+	unsoaked    bool // a year has had no soak test, as when it was made for one more nine and missed that
 }
 
 func (e Estimate) status(g Goal) Status {
-	if e.unjudged {
+	own := g.judge(e.bounds)
+	if e.unjudged || e.unsoaked && own == Met {
 		return Undecided
 	}
-	if own := g.judge(e.bounds); own == Missed || e.LongRun == "" || e.LongRun == Met {
+	if own == Missed || e.LongRun == "" || e.LongRun == Met {
 		return own
 	}
 	return e.LongRun

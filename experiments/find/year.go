@@ -118,7 +118,8 @@ func (t *byYear) advance() (spent int64, err error) {
 	switch o, with := t.search.options, t.options; {
 	case t.study == nil:
 		// Rescue is how long an operator takes to end an overload collapse or restart a stuck service.
-		with.Seed, with.Rescue, with.Workers, with.Interrupted = o.Seed, o.Rescue, int(o.Workers), o.Interrupted
+		with.Seed, with.Rescue, with.Soak = o.Seed, o.Rescue, o.Soak
+		with.Workers, with.Interrupted = int(o.Workers), o.Interrupted
 		with.Progress = func(done int64) { t.search.progress(done - t.work) }
 		with.Work = max(1, o.Work/int64(min(len(t.search.valid), few)))
 		t.study, err = year.New(t.scenario, with)
@@ -135,6 +136,21 @@ func (t *byYear) advance() (spent int64, err error) {
 		t.seen = t.work
 	}
 	return spent, refusing(err)
+}
+
+// soak makes the soak test if the design would then pass a goal, perhaps only thanks to its zone of indifference.
+// That takes nothing from the work of the search.
+func (t *byYear) soak(g Goal) error {
+	goal := t.study.Goal
+	defer func() { t.study.Goal = goal }()
+	if g.Yearly {
+		t.study.Goal = g.Value - g.Slack()
+		if err := t.study.Refine(0); err != nil {
+			return refusing(err)
+		}
+		t.study.Goal = g.Value
+	}
+	return refusing(t.study.Refine(0))
 }
 
 // result returns the study's result for the measure of g: fulfilled or yield.
@@ -155,6 +171,9 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	}
 	t.borrowed += t.work - t.seen
 	_, err := t.advance()
+	if err == nil {
+		err = t.soak(g)
+	}
 	failed := err != nil && !errors.Is(err, sim.ErrInterrupted)
 	if t.study == nil || failed {
 		return Estimate{}, err
@@ -162,7 +181,7 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	whole := t.study.Result(stats.Confidence)
 	r := t.result(g, stats.Confidence)             // for display
 	strict := t.result(g, confidence).Availability // for the verdict
-	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, work: t.work, borrowed: t.borrowed}
+	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, work: t.work, borrowed: t.borrowed, unsoaked: whole.Soak == nil}
 	e.Interval = stats.Interval{Value: r.Availability.Value, Low: r.Availability.Low, High: r.Availability.High, N: whole.Episodes, Method: whole.Method}
 	e.bounds = stats.Interval{Low: strict.Low - e.Unseen, High: strict.High}
 	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
@@ -188,7 +207,7 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 }
 
 // uncounted returns caveats on what the year showed beyond the goals: incomplete work, data loss,
-// overload collapse, and differences from real products.
+// overload collapse, differences from real products, and outages too rare for the soak.
 func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	f := r.Fulfilled
 	incomplete := f != nil && fulfilledIsWorse(f.Availability.Value, r.Availability.Value)
@@ -199,7 +218,7 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 		rate := fmt.Sprintf("about %.3g [%.3g, %.3g]", r.Losses, r.LossInterval.Low, r.LossInterval.High)
 		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", rate))
 	}
-	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
+	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...).With(r.Soak.Caveat()...)
 }
 
 // minus returns the paired difference between two candidates, converted from minutes to a share of the year.
@@ -219,6 +238,9 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	upToDate := t.study != nil && !t.stale()
 	if more || !upToDate {
 		f.spent, err = t.advance()
+	}
+	if err == nil {
+		err = t.soak(g)
 	}
 	_, short := errors.AsType[*year.Shortfall](err)
 	if _, refused := errors.AsType[refusal](err); refused || short {
