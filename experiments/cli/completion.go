@@ -146,7 +146,7 @@ func (a *app) completeFlags(command *cobra.Command, earlier *[]string) {
 		"set": a.completeSetting(earlier), "most": a.completeMost(earlier), "out": folders, "nines": folders, "variant": completeVariant,
 	}
 	for _, name := range []string{
-		"seed", "replications", "workers", "point", "replication", "node", "kind", "from", "to", "operation", "cause", "watch", "port",
+		"seed", "replications", "workers", "point", "replication", "node", "kind", "from", "to", "operation", "cause", "watch", "soak", "ledger", "port",
 	} {
 		functions[name] = nothing
 	}

@@ -30,6 +30,7 @@ func (f *yearFlags) declare(command *cobra.Command) {
 	flags.Var(budgetFlag(&f.budget), "budget", "with --year: simulation limit for the whole study, as approximate time on two fast cores")
 	flags.Var(budgetFlag(&f.options.Rescue), "rescue", "with --year: "+rescueHelp)
 	flags.Var(budgetFlag(&f.options.Watch), "watch", "with --year: minimum simulated time to observe each failure and repair")
+	flags.Var(soakFlag(&f.options.Soak), "soak", "with --year: "+soakHelp)
 	flags.BoolVar(&f.assumeRates, "assume-rates", false, "with --year: "+assumeRatesUsage)
 	for _, name := range []string{"goal", "budget", "rescue", "watch"} {
 		_ = command.RegisterFlagCompletionFunc(name, nothing) // the flag is there
@@ -38,7 +39,7 @@ func (f *yearFlags) declare(command *cobra.Command) {
 
 // take refuses flags that would do nothing, and returns the others as text; "" without --year.
 func (f *yearFlags) take(flags *pflag.FlagSet) (string, error) {
-	for _, name := range []string{"goal", "budget", "rescue", "watch", "assume-rates"} {
+	for _, name := range []string{"goal", "budget", "rescue", "watch", "soak", "assume-rates"} {
 		if !f.wanted && flags.Changed(name) {
 			return "", misused("--%s needs --year: without it, a sweep runs the scenario and checks its expectations", name)
 		}
@@ -69,6 +70,9 @@ func (f *yearFlags) String() string {
 	}
 	if o.Watch > 0 {
 		text += " --watch " + sim.FormatDuration(o.Watch)
+	}
+	if o.Soak > 0 {
+		text += " --soak " + sim.FormatDuration(o.Soak)
 	}
 	if f.assumeRates {
 		text += " --assume-rates"

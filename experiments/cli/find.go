@@ -76,6 +76,7 @@ explain most.`,
 	flags.Var(zoneFlag(&o.Zone), "zone", "tolerance for designs too close to a goal to decide, as a share of its error budget or limit")
 	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&o.Rescue), "rescue", rescueHelp)
+	flags.Var(soakFlag(&o.Soak), "soak", soakHelp)
 	a.answerFlags(command, &o.Seed, &f.settings, &f.folder)
 	return command
 }

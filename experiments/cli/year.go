@@ -28,6 +28,9 @@ const yearBudget, yearRescue = answer.YearBudget, answer.Rescue
 // rescueHelp describes --rescue for every command that has it.
 const rescueHelp = "time an operator needs to end an overload collapse (metastable failure) or restart a stuck service; used to bound the downtime from collapses too rare to appear in the simulation"
 
+// soakHelp describes --soak for every command that has it.
+const soakHelp = "minimum simulated time of the soak test, which holds each state that matters at the real load; its work comes on top of --budget"
+
 // yearly is one execution of the year command. The review command begins in the same way.
 type yearly struct {
 	*app
@@ -40,6 +43,7 @@ type yearly struct {
 	spend    bool // the whole budget, even if the answer is clear before
 
 	assumeRates bool
+	ledger      string // names the failure modes whose evidence is shown
 	instead     alternative
 }
 
@@ -60,6 +64,7 @@ Their duration is the value of "repair" (MTTR) or "for". Use the real rates and 
 If you do not know the rates, add --assume-rates.
 Write an uncertain value as a range, such as repair: 1h..4h, to learn whether it matters.
 The values to sweep (study.axes) are ignored: nines sweep --year estimates each configuration.
+A goal is met only after a soak test, a long run at the real load; --soak makes it longer.
 The results folder has an HTML report; nines review adds remedies and the capacity.
 
 The exit code is 0 if the goal and the scenario's expectations on data loss are met,
@@ -75,6 +80,7 @@ nines explain risks has an example, and explains the output.`,
 		},
 	}
 	y.declareFlags(command)
+	command.Flags().Var(nameFlag(&y.ledger), "ledger", "also show where each second of downtime comes from, in the failure modes of this fault; "+answer.NoFault+" is the time without faults")
 	return command
 }
 
@@ -87,9 +93,13 @@ func (y *yearly) declareFlags(command *cobra.Command) {
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", rescueHelp)
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping the time in which nothing changes")
+	flags.Var(soakFlag(&y.options.Soak), "soak", soakHelp)
 	y.declareJUnit(flags, &y.junit, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
 }
+
+// soakFlag has no default to show, because that follows from the goal and the budget.
+func soakFlag(to *time.Duration) flagValue { return flagValue{"TIME", "", budgetFlag(to).take} }
 
 // goalFlag takes a percentage.
 func goalFlag(to *float64) flagValue {
@@ -150,6 +160,9 @@ func (y *yearly) do(name string) error {
 	if err != nil {
 		return err
 	}
+	if err := answer.CheckLedger(y.ledger, variants); err != nil {
+		return misused("--ledger: %w", err)
+	}
 	all, err := y.estimateAll(variants)
 	if err != nil {
 		return err
@@ -184,6 +197,10 @@ func (y *yearly) answer(out *answer.AllYears, figure string) error {
 		return y.document(out)
 	}
 	page := y.told(out)
+	if y.ledger != "" {
+		page.Line("")
+		page.Tell(present.Ledgers(out))
+	}
 	if out.Results != "" {
 		page.Line("\nfigure  %s\nreport  %s", figure, filepath.Join(out.Results, answer.PageFile))
 	}
@@ -228,7 +245,7 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []answer.One
 
 // estimator says how each of so many variants is estimated.
 func (y *yearly) estimator(variants int, stop *stopper) answer.Estimator {
-	o := answer.Estimator{Options: y.options, Budget: y.budget, Variants: int64(variants), Spend: y.spend}
+	o := answer.Estimator{Options: y.options, Budget: y.budget, Variants: int64(variants), Spend: y.spend, Ledger: y.ledger}
 	o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 	return o
 }

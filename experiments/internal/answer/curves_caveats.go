@@ -41,10 +41,27 @@ func (c *Curves) Qualify(file *experiments.File) {
 		}
 		all = all.With(loss).With(PossibleLosses(years[1:])...)
 	}
+	all = all.With(shortestSoak(years).Caveat()...)
 	for i := range all {
 		all[i].Where = c.ShortenToVariants(all[i].Where)
 	}
 	c.RankedCaveats = ranked(withoutWindow(file), all)
+}
+
+// shortestSoak returns what holds of the soaks of all years that meet their goal; nil if none does.
+func shortestSoak(years []OneYear) (least *year.Soak) {
+	for _, y := range years {
+		if !y.Met || y.Soak == nil {
+			continue
+		}
+		own := *y.Soak
+		if least != nil {
+			own.Seconds, own.Modes = min(own.Seconds, least.Seconds), max(own.Modes, least.Modes)
+			own.LeastSeconds = min(cmp.Or(own.LeastSeconds, least.LeastSeconds), cmp.Or(least.LeastSeconds, own.LeastSeconds))
+		}
+		least = &own
+	}
+	return least
 }
 
 // ShortenToVariants shortens a list of configuration names: if all configurations of a variant are listed,

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
@@ -32,6 +33,8 @@ type OneYear struct {
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
 	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"`     // the factor on all assumed rates that changes the verdict
 	AssumedMargin float64            `json:"assumedRatesFlipMargin,omitempty"` // of that factor, as in year.Flip
+
+	Ledgers []estimate.Audit `json:"ledgers,omitempty"` // of the failure modes that were asked for
 
 	Interrupted bool `json:"interrupted,omitempty"`
 }

@@ -26,6 +26,7 @@ type Estimator struct {
 	Budget   time.Duration
 	Variants int64         // that share the budget
 	Spend    bool          // all of it, even if the answer is clear before
+	Ledger   string        // see CheckLedger; may be empty
 	Interim  func(OneYear) // hears of the estimates on the way; may be nil
 }
 
@@ -85,7 +86,8 @@ func (y Estimator) Estimate(s *experiments.Scenario) (OneYear, error) {
 func (y Estimator) estimate(s *experiments.Scenario) (OneYear, *year.Study, error) {
 	o, skipped := Expected(y.Options, s)
 	work, parts := y.Share(), y.Variants
-	if o.Work = work; len(s.Ranges) > 0 {
+	o.Work = work
+	if len(s.Ranges) > 0 {
 		o.Work, parts = max(1, work/3), 3*parts
 	}
 	if y.Interim != nil {
@@ -116,6 +118,7 @@ func (y Estimator) estimate(s *experiments.Scenario) (OneYear, *year.Study, erro
 	if err == nil {
 		one.Ranges, err = study.Ranges(work - study.Work())
 	}
+	one.Ledgers = ledgersOf(study, y.Ledger)
 	one.Assumed = rates.Assumed(s)
 	one.Variant, one.Work, one.SkippedRules = s.Name, study.Work(), skipped
 	if len(o.Loads) < len(s.Loads) {

@@ -51,7 +51,7 @@ func (v reviewView) improvement() string {
 	case a.Improved.Missed:
 		return language.Join(text, v.say("That still misses the goal."))
 	case a.Improved.Met:
-		return language.Join(text, v.say("That meets the goal."))
+		return language.Join(text, v.say("That meets the goal."), a.Improved.Soak.Caveat().In(v))
 	case r.BadMinutes.Value <= r.Budget && r.NoAllClear != "":
 		return language.Join(text, v.say("The goal stays undecided, because the scenario may be missing calls between services."))
 	case r.BadMinutes.Value <= r.Budget:

@@ -17,7 +17,11 @@ import (
 // verdictSection returns the top of the report: the verdict, the key numbers and the largest causes.
 func (v yearView) verdictSection(ofCauses causePriorities) layout.Section {
 	terms := append(v.causes(ofCauses), layout.Term{Label: v.say("Why undecided"), Text: v.whyUndecided()})
-	return layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
+	s := layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
+	if !v.year.Missed && !v.isPending() { // rarer outages would only add to a miss
+		s.Add(layout.Paragraph(v.year.Soak.Caveat().In(v)))
+	}
+	return s
 }
 
 func (v yearView) verdict() layout.Verdict {

@@ -38,6 +38,7 @@ func (y yearsView) document() layout.Document {
 			modes.Add(y.shares(v.year)...)
 		}
 		d.Add(ofVariant(i, v.isBestOf(y.All()), verdict, v.architectureSection(), modes, v.assumptionsSection())...)
+		d.Add(v.ledgerSections(layout.Summary)...)
 	}
 	d.Add(y.src.scenarioSection())
 	return d
