@@ -1,9 +1,6 @@
 package steady
 
-import (
-	"math"
-	"time"
-)
+import "math"
 
 // Window is how the requests went that were sent in a span of time.
 type Window struct {
@@ -64,13 +61,6 @@ const undiminished = 0.8
 func (w Window) persists() bool {
 	const enough = 50 // requests, which tell a share to about 7%
 	return w.Again >= enough && w.BadAgain/w.Again >= float64(undiminished*w.Share())
-}
-
-// MayReach tells whether the tail of the latencies may reach a deadline.
-func (w Window) MayReach(deadline time.Duration) bool {
-	const deviations = 12 // an exponential tail has a minute a year beyond them
-	mean, varianceOfMean := w.MeanLatency()
-	return mean+float64(deviations*math.Sqrt(varianceOfMean*w.Offered)) > deadline.Seconds()
 }
 
 // Baseline is how requests go without a fault.

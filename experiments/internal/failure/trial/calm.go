@@ -19,7 +19,6 @@ func (s *Stage) watchCalm(t *Trial) (err error) {
 	p.read()
 	before := p.beforeSample()
 	seen, unsettled := p.calm()
-	utilisation := max(slices.Max(p.utilisations()), slices.Max(s.utilisations))
 	risk, _ := p.awaitTriggers(before)
 	whole, flows := w.worth(steady.Span(seconds)), p.calmFlows()
 	length := p.seen.Since
@@ -44,9 +43,6 @@ func (s *Stage) watchCalm(t *Trial) (err error) {
 		rules := t.Ledger.Without(ledger.Yield).Without(ledger.Work).Times(seconds / w.counting().To.Sub(w.start).Seconds())
 		answers := ledger.Ledger{wholeYear(ledger.Yield, ledger.Harm{Seconds: float64(seen.Share() * whole)})}
 		year, t.Sampled = slices.Concat(answers, work, rules), seen.Offered
-	}
-	if failsInBursts := utilisation > queueing && seen.Plus(s.normal).MayReach(s.lag); failsInBursts {
-		t.Sampled /= correlation(utilisation, queueing)
 	}
 	undone.Tidal = s.isTidal()
 	t.Undone, t.Sales, t.Lost = undone, sales, float64(t.Lost*seconds)/length.Seconds()
@@ -111,9 +107,6 @@ func (w *watch) doubtCalm(t *Trial, unsettled bool) {
 		t.Doubt(ledger.Doubt{More: t.atStake, Why: ledger.HarmOf(s.staged.Faults[i].Name), Wants: ledger.Never})
 	}
 }
-
-// queueing is the utilisation from which time-outs come in runs, and not independently.
-const queueing = 0.4
 
 // calm counts the requests of a system without faults. If many wait for their turn, it may be
 // barely overloaded, and is watched for as long as relaxation says. unsettled tells that the

@@ -108,7 +108,10 @@ func (d *Driver) Leak() (leak Leak) {
 
 // Erratic tells whether chance may set off outages in the state that has lasted since an instant.
 func (d *Driver) Erratic(since sim.Time) bool {
-	const noticeable = 1e-3 // of the time: over a minute a day
+	const (
+		noticeable = 1e-3 // of the time: over a minute a day
+		queueing   = 0.4  // the utilisation from which time-outs come in runs, and not independently
+	)
 	p := phase{watch: d.sinceOnset(), outlook: d.p.prospect(d.p.changed)}
 	since = max(since, p.thinTo)
 	return p.outlook.Erratic || slices.ContainsFunc(p.triggers(since, p.now().Sub(since).Seconds()), func(t ownedTrigger) bool {

@@ -10,23 +10,21 @@ import (
 )
 
 // A sample begins in a quiet state, and is short. So it misses most of an outage that chance sets off
-// now and then, however many samples there are. Three signs tell of such outages:
+// now and then, however many samples there are. A soak finds those that are not too rare for it, but only
+// before "met". Two signs tell of the others:
 //
 //	a kind reports a near miss                   the trial is Erratic
-//	an outage begins or ends during the sample   the same
 //	calls fail that a Trigger counts             arithmetic bounds the time for which it is set off
 
 // quietState is that in which a sample began.
 type quietState struct {
-	window      steady.Window
-	at          sim.Time
-	sent        float64
-	transitions int64
-	outlook     judge.Prospect
+	at      sim.Time
+	sent    float64
+	outlook judge.Prospect
 }
 
 func (p *phase) beforeSample() quietState {
-	return quietState{p.seen.Latest, p.now(), p.sent, p.world.Transitions(), p.outlook}
+	return quietState{p.now(), p.sent, p.outlook}
 }
 
 // watchChance looks for the signs after a sample. It returns the share of the requests that triggers
@@ -36,12 +34,11 @@ func (p *phase) watchChance(before quietState) (risk float64, changed bool) {
 		return 0, false
 	}
 	sample := p.seen.Latest
-	flipped := p.world.Transitions() != before.transitions && before.outlook.Cycle == 0 && p.differsNow(before.window)
 	risk, changed = p.awaitTriggers(before)
 	if changed {
 		return 0, true
 	}
-	p.out.Erratic, p.seen.Latest = p.out.Erratic || flipped || p.hasNearMiss(), sample
+	p.out.Erratic, p.seen.Latest = p.out.Erratic || p.hasNearMiss(), sample
 	return risk, false
 }
 
@@ -64,16 +61,6 @@ func (p *phase) noteOutageLength() {
 	if outage := p.worth(min(longest, watched)); p.harm().Seconds-p.untilChange.Sum(ledger.Yield).Seconds < partial*outage {
 		p.out.Resolution = max(p.out.Resolution, outage)
 	}
-}
-
-// differsNow tells whether an outage has begun or ended since some window.
-func (p *phase) differsNow(before steady.Window) bool {
-	if p.seen.Latest.Bad+before.Bad == 0 {
-		return false
-	}
-	p.look(p.step())
-	begun, ended := before.Bad == 0 && p.seen.Latest.Worse(before), p.seen.Latest.Bad == 0 && before.Worse(p.seen.Latest)
-	return begun || ended
 }
 
 // awaitTriggers returns the share of the requests that triggers may fail. It runs the real load while

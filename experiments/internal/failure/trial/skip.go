@@ -116,7 +116,7 @@ func (p *phase) sample() float64 {
 			p.out.Busier = p.out.Busier || isBusier(all[i], healthy*p.offering/p.stage.peakRate)
 		}
 		utilisation = slices.Max(all)
-		p.out.Sampled += p.seen.Latest.Offered / correlation(utilisation, steady.NearCapacity)
+		p.out.Sampled += p.seen.Latest.Offered / correlation(utilisation)
 		p.out.Utilisation = max(p.out.Utilisation, utilisation)
 	}
 	return p.seen.Latest.Share()
@@ -142,13 +142,13 @@ func (p *phase) sampleLength(utilisation float64) time.Duration {
 }
 
 // correlation returns how many requests in a row tell as much as one. A queue forgets its past
-// within about 1/(1 − utilisation)² of them. Up to the utilisation from, each counts.
-func correlation(utilisation, from float64) float64 {
+// within about 1/(1 − utilisation)² of them. Well below its capacity, each counts.
+func correlation(utilisation float64) float64 {
 	const fullFrom = 0.95 // a short window cannot tell more from that
-	if utilisation <= from {
+	if utilisation <= steady.NearCapacity {
 		return 1
 	}
-	idle := (1 - min(utilisation, fullFrom)) / (1 - from)
+	idle := (1 - min(utilisation, fullFrom)) / (1 - steady.NearCapacity)
 	return 1 / (idle * idle)
 }
 
