@@ -18,11 +18,16 @@ func (h *diskHistory) Outlook(changed sim.Time) (o experiments.Outlook) {
 }
 
 // Outlook tells whether a rebuild or a recovery is under way. The load decides how long these
-// take, so it names a time at which to ask again.
+// take, so it names a time at which to ask again. It counts what waits at its disks, because they
+// are no machine's and the world does not know them.
 func (b *blockArray) Outlook(changed sim.Time) (o experiments.Outlook) {
 	busy := b.recover != nil
 	for place, rows := range b.array.Rows() {
-		replaced := b.array.Disk(int64(place)) != b.dead[place]
+		d := b.array.Disk(int64(place))
+		if d.Speed() > 0 { // at a stuck disk, a longer queue changes nothing
+			o.Queued += d.Queue()
+		}
+		replaced := d != b.dead[place]
 		rebuilds := rows < b.layout.Rows && !b.crashed && !slices.Contains(b.lost, true)
 		busy = busy || replaced && rebuilds
 	}
