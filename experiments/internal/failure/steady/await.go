@@ -24,7 +24,8 @@ type Wait struct {
 }
 
 // Await returns why the rest of a phase cannot be skipped yet. It names the first reason that holds.
-// Those that need the real load come first, so that a wait for timers is thinned only if none of them does.
+// Most of those that need the real load come before the timers, whose wait may be thinned. The recovery
+// comes after them, because failures are no sign of a collapse while a timer may still end them.
 func Await(v *View) Wait {
 	if w := awaitCounts(v); w.Why != nil {
 		return w

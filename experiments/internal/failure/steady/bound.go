@@ -30,9 +30,10 @@ func restOf(v *View, w Wait) Rest {
 		Harms: w.Harms || v.timersRun() || Expires(v) || v.Backlogs.Queued != nil,
 		Heals: w.Heals || v.timersRun(),
 	}
+	onlyFilling := w.Safe > 0 && !v.timersRun() && !Expires(v)
 	onlyExpiry := w.Until > 0 && !w.Heals
 	switch {
-	case w.Safe > 0: // nothing happens before the level is full
+	case onlyFilling: // nothing happens before the level is full
 		rest.Length = max(0, v.Left-w.Safe)
 	case onlyExpiry && v.Outlook.ExpiresFrom > v.Now: // nor before the first value expires
 		rest.Length = max(0, v.Now.Add(v.Left).Sub(v.Outlook.ExpiresFrom))
@@ -68,13 +69,13 @@ func Bound(v *View, step Step, skipped time.Duration) ledger.Charge {
 	rest, d := step.Rest, ledger.Doubt{Why: step.Wait.Why, Wants: wants(v, step.Wait)}
 	unknown := rest.Length
 	switch {
-	case v.Last():
+	case v.Last(): // nothing of it is skipped, so all of the rest is unknown
 	case v.Alerts.Unpaged: // the operator may have come later, or never
 		d.More = float64(rest.Share * v.worth(v.Left-skipped))
 	default:
 		unknown = min(unknown, skipped)
 	}
-	if rest.Harms { // and the later phases begin in a state that is not the real one
+	if rest.Harms { // and the later phases begin in a state that is not the real one, however short the rest
 		d.More += float64((1-rest.Share)*v.worth(unknown)) + v.worth(v.Later)
 	}
 	if rest.Heals {

@@ -8,7 +8,8 @@
 //
 // [Await] says why a phase must go on, [Decide] what to do about that, and [Bound] what it costs to give
 // up. A "met" rests on the first and the last: time is skipped without a doubt only if Await has no
-// reason left. testdata has a story for each of their cases.
+// reason left. Decide may add one, for alerts that have not seen enough. testdata has a story for each of
+// their cases.
 //
 // The smallest program is
 //
