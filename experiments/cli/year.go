@@ -192,12 +192,15 @@ func (y *yearly) answer(out *answer.AllYears, figure string) error {
 	if !slices.ContainsFunc(out.All(), lacksEstimate) {
 		y.instead = ""
 	}
+	if y.ledger != "" && !out.HasLedgers() { // which modes a fault has is known only now
+		y.printWarnings(fmt.Sprintf("--ledger: no failure mode is called %q; give only the name of its fault", y.ledger))
+	}
 	if y.json {
 		y.warnOf(y.instead)
 		return y.document(out)
 	}
 	page := y.told(out)
-	if y.ledger != "" {
+	if out.HasLedgers() {
 		page.Line("")
 		page.Tell(present.Ledgers(out))
 	}

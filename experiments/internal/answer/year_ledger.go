@@ -44,7 +44,12 @@ func isModeOf(mode, fault string) bool {
 	return found && (rest == "" || strings.ContainsAny(rest[:1], ":, "))
 }
 
-// ledgersOf returns those of the mode that has a name, or else of all modes of its fault.
+// HasLedgers tells whether any variant has one.
+func (y *AllYears) HasLedgers() bool {
+	return slices.ContainsFunc(y.All(), func(one OneYear) bool { return one.Ledgers != nil })
+}
+
+// ledgersOf returns those of the mode that has a name, or else of all modes whose name begins with it.
 func ledgersOf(study *year.Study, name string) []estimate.Audit {
 	if name == "" {
 		return nil
@@ -56,6 +61,5 @@ func ledgersOf(study *year.Study, name string) []estimate.Audit {
 	if all := study.Audit(func(mode string) bool { return mode == name }); all != nil {
 		return all
 	}
-	fault, _, _ := strings.Cut(strings.ReplaceAll(name, ",", ":"), ":")
-	return study.Audit(func(mode string) bool { return isModeOf(mode, fault) })
+	return study.Audit(func(mode string) bool { return isModeOf(mode, name) })
 }
