@@ -37,6 +37,7 @@ type blockArray struct {
 
 	requests []arrayRequest
 	written  int64 // bytes, by clients
+	underWay int64 // operations of clients
 
 	recording bool // somebody watches
 }
@@ -192,6 +193,7 @@ func (b *blockArray) rebuilt(place int64) {
 // not, and they take no more memory.
 func (b *blockArray) renew() {
 	b.array.Discard()
+	b.underWay = 0
 	b.open()
 	if b.crashed {
 		b.array.Crash()
@@ -289,6 +291,7 @@ func (b *blockArray) observe(q raid.Request) {
 func (b *blockArray) crash() {
 	b.crashed, b.recover, b.scrub = true, nil, nil
 	b.array.Crash()
+	b.underWay = 0
 }
 
 // Account returns what the measures of arrays need.

@@ -88,7 +88,9 @@ func (c *controller) block(r nodes.Request, key uint64) (block uint64, ok bool) 
 }
 
 func (c *controller) read(r nodes.Request, block uint64) {
+	c.blocks.underWay++
 	c.blocks.array.Read(int64(block)*c.size, c.size, func(data []byte, err error) {
+		c.blocks.underWay--
 		if err != nil {
 			r.Reply(c.env, register.Result{Outcome: register.Failed, Reason: "data is lost"})
 			return
@@ -106,7 +108,9 @@ func (c *controller) write(r nodes.Request, block, value uint64) {
 	c.blocks.fits(c.size)
 	data := make([]byte, c.size)
 	imprint(data, block, value)
+	c.blocks.underWay++
 	c.blocks.array.Write(int64(block)*c.size, data, func(err error) {
+		c.blocks.underWay--
 		if err != nil {
 			r.Reply(c.env, register.Result{Outcome: register.Unknown, Reason: "data is lost"})
 			return
