@@ -364,6 +364,21 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+// Operations pile up behind a slow disk of an array, until after minutes most of them are late.
+func TestAQueueAtTheDisksOfAnArrayIsNotSkipped(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {array: {kind: raid, level: 5, disks: 5, disk: hdd, capacity: 16MiB}}
+load: {users: {calls: array, rate: 20/s, deadline: 10s, reads: 80%, keys: uniform(10000)}}
+faults: {limping: {slow-disk: array.disk2, factor: 25, mtbf: 6d, repair: 10m}}
+measure: {to: 1m}`
+	// In 20 plain runs of 20 minutes with one such fault, 29.0 ± 0.7% of the operations failed.
+	const want = 0.29 * 20 * 365.25 / 6
+	if got := withLeastWork(t, scenario(t, text), year.Options{}).Result(0.95).BadMinutes; got.High < 0.95*want || got.Low > 1.05*want {
+		t.Errorf("%+v minutes, want %.0f", got, want)
+	}
+}
+
 // Transfers to a crashed device pile up in the network, which is no system.
 func TestTransfersThatPileUp(t *testing.T) {
 	if !scenariotest.Long() {
