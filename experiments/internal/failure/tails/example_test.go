@@ -24,7 +24,7 @@ measure: {to: 60s}`), nil, systems.Builtin())
 	defer world.Engine.Close()
 	for _, tap := range tapped.Taps {
 		for _, band := range tap.Withhold(1e-4, 1e-10) {
-			tap.Arm(band.Length)
+			tap.ArmAfter(0, band.Length)
 			if err := world.Engine.Run(world.Engine.Now().Add(10 * time.Second)); err != nil {
 				panic(err)
 			}

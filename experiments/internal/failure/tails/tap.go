@@ -26,13 +26,10 @@ type Tap struct {
 // the difference of two readings.
 func (t *Tap) Draws() int64 { return t.draws }
 
-// Arm makes the next draw return a length. A fault that slows the machine or the disk multiplies it,
-// as it does any draw.
-func (t *Tap) Arm(length time.Duration) { t.ArmAfter(0, length) }
-
-// ArmAfter is Arm for the draw that follows some others. Draws come in bursts, such as the sync of a
-// leader and then those of its followers. The next draw after an instant is mostly the first of a
-// burst, so a fair sample skips a varying number.
+// ArmAfter makes the draw that follows some others return a length. A fault that slows the machine or
+// the disk multiplies it, as it does any draw. Draws come in bursts, such as the sync of a leader and then
+// those of its followers. The next draw after an instant is mostly the first of a burst, so a fair sample
+// skips a varying number.
 func (t *Tap) ArmAfter(skipped int64, length time.Duration) {
 	t.forced, t.length = t.draws+skipped+1, length
 }
