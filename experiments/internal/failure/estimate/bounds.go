@@ -239,10 +239,12 @@ func (t *Table) mayHitLonePod(c *modes.Class) bool {
 // tells that no sample has come near the largest.
 func (l *Line) extremes(of Measure) (best, worst float64, unmet bool) {
 	best, worst = l.Share, l.Share
+	anyRipens := slices.ContainsFunc(l.points, func(p point) bool { return p.Ripens })
+	anyDoubts := slices.ContainsFunc(l.points, func(p point) bool { return p.More > 0 })
 	for i := range l.Stresses {
 		s := &l.Stresses[i]
 		r := of(s)
-		if r.Ripens && !slices.ContainsFunc(l.points, func(p point) bool { return p.Ripens }) || s.Yield.More > 0 && l.Unknown.More == 0 {
+		if showsMore := r.Ripens && !anyRipens || s.Yield.More > 0 && !anyDoubts; showsMore {
 			worst = 1
 		} else if r.Steady > 0 {
 			best, worst = min(best, r.share()), max(worst, r.share())

@@ -125,3 +125,27 @@ func TestBusyHoursWeighMore(t *testing.T) {
 		t.Errorf("%v minutes, want 45", got)
 	}
 }
+
+// A stress that leaves time unknown warns of a worse state only if the samples know of no such time. Where
+// they do, unsimulatedTime has it already.
+func TestADoubtOfAStressIsNotChargedTwice(t *testing.T) {
+	doubt := ledger.Doubt{More: 1, Why: ledger.WhyErratic}
+	for name, c := range map[string]struct {
+		ofSample ledger.Doubt
+		above    float64
+	}{
+		"only the stress has one": {ledger.Doubt{}, 60 * UnseenIn(Enough)}, // the half that succeeds, of 120 minutes
+		"a sample has one too":    {doubt, 0},
+	} {
+		table := crashes(1)
+		for range Enough {
+			add(table, 0, 0, 0.5)
+		}
+		row := table.Rows[1]
+		provoke(row, trial.Recovers)
+		row.Stresses[0].Yield.Doubt, row.Samples[0].Yield.Doubt = doubt, c.ofSample
+		if got := table.Estimate(Yield).Lines[1].Above; math.Abs(got-c.above) > 1 {
+			t.Errorf("%s: further trials could add %.1f minutes, want %.1f", name, got, c.above)
+		}
+	}
+}

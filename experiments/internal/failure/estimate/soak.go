@@ -257,6 +257,7 @@ func (s soakedShare) margins() (below, above float64) {
 }
 
 // gammaQuantile returns that of a gamma distribution at z standard normal deviations (Wilson and Hilferty, 1931).
+// gonum's exact one calls math.Exp and math.Log, whose last bits differ between machines.
 func gammaQuantile(mean, variance, z float64) float64 {
 	if mean <= 0 {
 		return 0

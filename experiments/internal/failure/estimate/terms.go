@@ -15,6 +15,7 @@ import (
 // The other files have their helpers. A term may also note on its line what further work would remove it.
 
 // addTerms gives a line all that is not known about its mean. The means of all lines must be known.
+// No term reads the value of another, but unseenOutages needs the count that fewTrials notes as Needed.
 func (e *Estimate) addTerms(l *Line, of Measure) {
 	t := e.Table
 	l.moments = samplingError(l)
