@@ -28,10 +28,10 @@ func Install(s *experiments.Scenario, longerThan time.Duration) Tapped {
 	own := *s
 	own.Systems, own.Loads, own.Faults = slices.Clone(s.Systems), slices.Clone(s.Loads), slices.Clone(s.Faults)
 	for i := range own.Systems {
-		p, before := &own.Systems[i], len(c.taps)
+		p := &own.Systems[i]
 		path := "systems." + p.Name
 		p.Options = tapIn(c, p.Options, path)
-		nameByKeys(c.taps[before:], p.Options, path)
+		nameByKeys(c.taps, p.Options, path) // its taps may have been made through an earlier system that calls it
 	}
 	for i := range own.Loads {
 		l := &own.Loads[i]

@@ -134,6 +134,18 @@ measure: {to: 3s}`)
 	}
 }
 
+func TestATapIsNamedAfterItsOwnerAndNotItsCaller(t *testing.T) {
+	s := decoded(t, `
+systems:
+  web: {kind: service, calls: {db: {timeout: 1s, retry: 1}}}
+  db: {kind: service, service: "mixture(1: 1ms, 1e-7: 40m)"}
+load: {users: {calls: web, rate: 50/s}}
+measure: {to: 3s}`)
+	if got := pathsOf(tails.Install(s, time.Second)); !slices.Equal(got, []string{"systems.db.service"}) {
+		t.Errorf("the paths are %q", got)
+	}
+}
+
 const longRecord = `
 systems:
   events:
