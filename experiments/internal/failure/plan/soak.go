@@ -92,7 +92,9 @@ func (p *Planner) allot(all []state) {
 	for i := range all {
 		s := &all[i]
 		s.wanted = steady.Span(expected * outage.Seconds() * s.minutes / spare)
-		ofFaults += float64(oneIf(!s.Calm()) * s.wanted.Seconds())
+		if !s.Calm() {
+			ofFaults += s.wanted.Seconds()
+		}
 	}
 	affordable := float64(p.Soaking.Work) / p.Costs.PerSecond
 	part := min(1, affordable/2/max(ofFaults, minutesMin))
@@ -105,13 +107,6 @@ func (p *Planner) allot(all []state) {
 		}
 		s.wanted = max(s.wanted, min(p.Soaking.Least, steady.Span(60*s.minutes)))
 	}
-}
-
-func oneIf(holds bool) float64 {
-	if holds {
-		return 1
-	}
-	return 0
 }
 
 // lacking returns how much longer a state must be watched. The time that it wants moves with the estimate,
@@ -138,12 +133,15 @@ func (p *Planner) firstHolds(s state) []Step {
 	models := slices.Clone(s.Holdable)
 	strain := func(i int) float64 { return strainOf(&s.Samples[i]) }
 	slices.SortStableFunc(models, func(a, b int) int { return cmp.Compare(strain(b), strain(a)) })
-	// A short incident would allow only a short hold.
-	isShort := func(i int) float64 {
-		return oneIf(p.longestHold(s.Line, i) < min(length, steady.Span(s.Often.Length/2)))
+	var long, short []int // the short ones come last, because they would allow only a short hold
+	for _, i := range models {
+		if p.longestHold(s.Line, i) < min(length, steady.Span(s.Often.Length/2)) {
+			short = append(short, i)
+		} else {
+			long = append(long, i)
+		}
 	}
-	slices.SortStableFunc(models, func(a, b int) int { return cmp.Compare(isShort(a), isShort(b)) })
-	return p.holds(s, oneOfEachGroup(s.Line, models), length, s.SoaksNeeded > 1, 1)
+	return p.holds(s, oneOfEachGroup(s.Line, slices.Concat(long, short)), length, s.SoaksNeeded > 1, 1)
 }
 
 // oneOfEachGroup keeps the first sample of each.
@@ -217,7 +215,9 @@ func (p *Planner) furtherSoaks(l *estimate.Line) (o offer) {
 	}
 	fair := 0
 	for i := range l.Soaks {
-		fair += int(oneIf(!l.Soaks[i].Soak.Worst))
+		if !l.Soaks[i].Soak.Worst {
+			fair++
+		}
 	}
 	turn := fair % len(models)
 	models = slices.Concat(models[turn:], models[:turn])

@@ -30,7 +30,9 @@ func Await(v *View) Wait {
 	if w := awaitCounts(v); w.Why != nil {
 		return w
 	}
-	if InUsualWaves(v) { // these would never look steady, and each would pass for a collapse
+	// Such waves would never look steady, and each would pass for a collapse. Their queues grow and drain in
+	// turn. No fault is in force, so one that keeps growing shows in the soak of the time without faults.
+	if InUsualWaves(v) {
 		return Wait{}
 	}
 	for _, await := range []func(*View) Wait{awaitDraining, AwaitFilling, awaitRequests, awaitTimers, awaitRecovery} {

@@ -79,7 +79,7 @@ func (w *watch) findRarities(taps []*tails.Tap, hold time.Duration) []rarity {
 	all, part := make([]rarity, len(taps)), max(1, pilot.To.Sub(pilot.From))
 	for i, n := range drawsSince(taps, before) {
 		if perSecond := float64(n) / part.Seconds(); n >= drawsMin {
-			all[i] = rarity{enough / (perSecond * hold.Seconds()), seldom / (perSecond * seconds)}
+			all[i] = rarity{enough / (perSecond * hold.Seconds()), seldom / (perSecond * modes.Year)}
 		}
 	}
 	return all
@@ -121,9 +121,9 @@ type forcer struct {
 
 	// Invariant: this world is as quiet as in the hold, or nil. A try that may leave a trace is its last.
 	*watch
-	taps   []*tails.Tap
-	tries  []try  // in this world
-	worlds uint64 // the number of the latest
+	taps        []*tails.Tap
+	tries       []try  // in this world
+	worldNumber uint64 // of the latest world, which chooses its random numbers
 
 	results []tried
 	charges []ledger.Charge
@@ -193,7 +193,7 @@ func (f *forcer) untried(d *rareDraw) tried {
 func (f *forcer) force(d *rareDraw, skipped, work int64) error {
 	const windowsMin = 4 // and as many deadlines are watched whatever they cost
 	if f.watch == nil {
-		f.watch, f.taps, f.worlds = f.stage.heldWorld(f.trial, f.worlds+1)
+		f.watch, f.taps, f.worldNumber = f.stage.heldWorld(f.trial, f.worldNumber+1)
 		withhold(f.taps, f.rarities)
 	}
 	w, tap := f.watch, f.taps[d.tap]

@@ -68,7 +68,7 @@ func (s *Stage) soak(t *Trial) error {
 	t.Held, t.Weight, t.Sampled = held.To.Sub(held.From), w.offering/s.rate, w.requestsIn(held).Offered
 	t.Rules = make([]RuleEvidence, len(s.Rules))
 
-	f := &forcer{stage: s, trial: t, worlds: world, rarities: rarities, usual: w.requestsIn(held), usualHarms: count.harms(held)}
+	f := &forcer{stage: s, trial: t, worldNumber: world, rarities: rarities, usual: w.requestsIn(held), usualHarms: count.harms(held)}
 	err := f.forceAll(rare, work/2)
 	t.keep(w.ledger.With(f.charges...))
 	return err
