@@ -175,6 +175,9 @@ func (p *progress) tell(elapsed time.Duration) string {
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
 	switch p.unit {
 	case asPercentOfLimit:
+		if atLimit := done >= total-1; atLimit { // a soak comes on top of the limit, so no time can be given
+			return "finishing the last trials and any soak test"
+		}
 		return fmt.Sprintf("%d%% of the simulation limit (--budget), up to %v to go", 100*done/total, left.Round(time.Second))
 	case asPercentOfWork:
 		return fmt.Sprintf("%d%% of the %s, about %v to go", done, what, left.Round(time.Second))

@@ -32,6 +32,13 @@ func TestAPercentageIsNotShownAsACount(t *testing.T) {
 	}
 }
 
+func TestNoEndIsPromisedBeyondTheLimit(t *testing.T) {
+	p := progress{done: 99, total: 100, what: "trials", unit: asPercentOfLimit}
+	if got, want := p.tell(time.Minute), "finishing the last trials and any soak test"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestTheBarLeavesRoomForTheLongestText(t *testing.T) {
 	p := progress{done: 10, total: 100, what: "trials", unit: asPercentOfLimit}
 	want := "|=               | 10% of the simulation limit (--budget), up to 1h15m9s to go"
