@@ -218,7 +218,11 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 		rate := fmt.Sprintf("about %.3g [%.3g, %.3g]", r.Losses, r.LossInterval.Low, r.LossInterval.High)
 		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", rate))
 	}
-	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...).With(r.Soak.Caveat()...)
+	harm = harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
+	if r.Soak == nil { // a later look, or the study of another goal, may have one
+		return harm
+	}
+	return harm.With(r.Soak.Caveat()...)
 }
 
 // minus returns the paired difference between two candidates, converted from minutes to a share of the year.

@@ -26,10 +26,10 @@ type Soak struct {
 	Work int64 `json:"work"` // on top of that of the Result; in a Sweep, only of the soaks that this point has made
 }
 
-// Caveat says that in a sentence. It is empty for a nil Soak.
+// Caveat says that in a sentence. For a nil Soak it says that none has run.
 func (s *Soak) Caveat() caveat.List {
 	if s == nil {
-		return nil
+		return caveat.List{caveat.New(caveat.Unsoaked, nil)}
 	}
 	if s.Modes == 0 {
 		return caveat.List{caveat.New(caveat.Soaked, nil, roughTime(s.Seconds))}
@@ -106,18 +106,29 @@ func (s *Study) dueSoaks() []plan.Step {
 	return steps
 }
 
-// dueFor returns the soaks that alone keep some estimates from meeting a share. Those that the user has asked
-// for are due unless the share looks missed.
+// dueFor returns the soaks that some estimates lack, if all of them look like meeting a share. Those that the
+// user has asked for are due unless the share looks missed.
 func (s *Study) dueFor(share float64, estimates ...*estimate.Estimate) []plan.Step {
 	for _, e := range estimates {
-		met, _ := e.Verdict(allowed(share), stats.Confidence)
 		askedFor := s.Soak > 0 && (share == 0 || e.Minutes < allowed(share))
-		if !askedFor && !(met && s.canPass()) {
+		if !askedFor && !s.looksMet(share, e) {
 			return nil
 		}
 	}
 	steps, _ := s.lackingSoaks(cmp.Or(share, fourNines), estimates)
 	return steps
+}
+
+// looksMet tells whether an estimate meets a share but for its soaks, or stays undecided although it lies within
+// the error budget. A reader would believe that number. But the first half of the work may still show a miss,
+// which should not have paid for a soak.
+func (s *Study) looksMet(share float64, e *estimate.Estimate) bool {
+	if share == 0 || !s.canPass() {
+		return false
+	}
+	met, _ := e.Verdict(allowed(share), stats.Confidence)
+	isLate := s.Work() >= s.Options.Work/2
+	return met || isLate && e.Minutes < allowed(share)
 }
 
 // soak makes all that are due. They take nothing from the work for other trials, so that no budget is

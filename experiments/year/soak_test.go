@@ -86,6 +86,16 @@ func TestWhoPaysForASoak(t *testing.T) {
 	}
 }
 
+// The work is too little to meet so close a goal. Without a soak, the answer would be undecided with about
+// 10 minutes, for a design that has 1,588.
+func TestAnEstimateWithinTheGoalHasHadASoak(t *testing.T) {
+	tier.Middle(t)
+	r := withLeastWork(t, scenario(t, longRequest), year.Options{Goal: 1 - 12.0/year.Minutes}).Result(0.95)
+	if r.Soak == nil || !r.Missed {
+		t.Errorf("missed is %t after %+v, with %+v minutes and %v omitted", r.Missed, r.Soak, r.BadMinutes, r.Omitted.BadMinutes)
+	}
+}
+
 // 158 such requests come in a year, and each fails all others for ten minutes. No soak of this budget would meet one.
 func TestARareDrawCountsAtItsRate(t *testing.T) {
 	tier.Middle(t)

@@ -22,7 +22,11 @@ func (c *Curves) Qualify(file *experiments.File) {
 		if p.Result == nil {
 			continue
 		}
-		names, lists = append(names, c.ShortName(p)), append(lists, p.OwnCaveats())
+		own := p.OwnCaveats()
+		if p.Soak == nil { // beside points that have had one, it may look better than it is
+			own = own.With(p.Soak.Caveat()...)
+		}
+		names, lists = append(names, c.ShortName(p)), append(lists, own)
 		years = append(years, p.OneYear)
 		if p.Losses > 0 {
 			losing = append(losing, c.ShortName(p))
@@ -41,17 +45,19 @@ func (c *Curves) Qualify(file *experiments.File) {
 		}
 		all = all.With(loss).With(PossibleLosses(years[1:])...)
 	}
-	all = all.With(shortestSoak(years).Caveat()...)
+	if least := shortestSoak(years); least != nil {
+		all = all.With(least.Caveat()...)
+	}
 	for i := range all {
 		all[i].Where = c.ShortenToVariants(all[i].Where)
 	}
 	c.RankedCaveats = ranked(withoutWindow(file), all)
 }
 
-// shortestSoak returns what holds of the soaks of all years that meet their goal; nil if none does.
+// shortestSoak returns what holds of the soaks of all years that have had one; nil if none has.
 func shortestSoak(years []OneYear) (least *year.Soak) {
 	for _, y := range years {
-		if !y.Met || y.Soak == nil {
+		if y.Soak == nil {
 			continue
 		}
 		own := *y.Soak

@@ -7,8 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/scenarios/faultrate"
-	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -32,7 +32,7 @@ func CheckLedger(name string, variants []*experiments.Scenario) error {
 			}
 		}
 	}
-	if name == "" || slices.ContainsFunc(known, func(fault string) bool { return isModeOf(name, fault) }) {
+	if name == "" || name == modes.CalmName || slices.ContainsFunc(known, func(fault string) bool { return isModeOf(name, fault) }) {
 		return nil
 	}
 	return fmt.Errorf("no fault with a rate is called %q; want %s", name, words.List(known, "or"))
@@ -54,9 +54,8 @@ func ledgersOf(study *year.Study, name string) []estimate.Audit {
 	if name == "" {
 		return nil
 	}
-	modes := study.Result(stats.Confidence).Judged().Modes
-	if i := slices.IndexFunc(modes, IsFaultFree); name == NoFault && i >= 0 {
-		name = modes[i].Name
+	if name == NoFault {
+		name = modes.CalmName
 	}
 	if all := study.Audit(func(mode string) bool { return mode == name }); all != nil {
 		return all

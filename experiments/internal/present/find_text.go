@@ -109,12 +109,33 @@ func (s searchView) notes() []string {
 			notes = append(notes, e.Why)
 		}
 	}
-	notes = slices.Concat(notes, english.assumedNotes(s.Assumed), laterCaveats(s.RankedCaveats).Strings(), []string{english.hiddenGoalsNote(len(r.Goals) - len(shown))})
+	notes = slices.Concat(notes, english.assumedNotes(s.Assumed), laterCaveats(s.RankedCaveats).Strings(), unsoakedNote(r))
+	notes = append(notes, english.hiddenGoalsNote(len(r.Goals)-len(shown)))
 	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown)})
 	if s.Cost == "" {
 		notes = append(notes, "The cost is the number of machines.")
 	}
 	return append(notes, "Ranges are 95% confidence intervals. More: nines explain finding")
+}
+
+// unsoakedNote names the designs whose year has had no soak test. Beside one that has, they may look better than they are.
+func unsoakedNote(r *find.Result) []string {
+	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return g.Yearly }) {
+		return nil
+	}
+	var names []string
+	var lists []caveat.List
+	for _, c := range r.Candidates {
+		if c.Estimates == nil {
+			continue
+		}
+		var own caveat.List
+		if c.Caveats.Only(caveat.Soaked, caveat.SoakedWithFaults) == nil {
+			own = caveat.List{caveat.New(caveat.Unsoaked, nil)}
+		}
+		names, lists = append(names, c.String()), append(lists, own)
+	}
+	return caveat.Across(names, lists).Strings()
 }
 
 // hiddenGoalsNote says why so many goals are not shown. It is empty if all are.

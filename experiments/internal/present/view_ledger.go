@@ -49,6 +49,9 @@ func (v yearView) ledgerLead(a estimate.Audit) string {
 	if a.Seconds == modes.Year {
 		return v.say("Ledger of {1}: {2} minutes of downtime a year.", name, roughPlain(a.Minutes))
 	}
+	if a.Seconds == 0 { // its faults follow each other, and are never in force together
+		return v.say("Ledger of {1}: {2} times a year, with {3} minutes of downtime a year in all.", name, roughPlain(a.PerYear), roughPlain(a.Minutes))
+	}
 	return v.say("Ledger of {1}: {2} times a year, for {3} on average, with {4} minutes of downtime a year in all.", name, roughPlain(a.PerYear), roughTime(a.Seconds), roughPlain(a.Minutes))
 }
 
@@ -57,9 +60,10 @@ func (w wording) ledgerMethod(a estimate.Audit) string {
 	if len(a.Trials) == 0 {
 		return w.say("It was not simulated.")
 	}
-	text := w.say("That is the mean of its trials, corrected for the duration of their faults, times how often it occurs.")
-	if a.Seconds == modes.Year {
-		text = w.say("That is the mean of its trials.")
+	text := w.say("That is the mean of its trials.")
+	if a.Seconds != modes.Year {
+		each := chargedSeconds(60 * a.Minutes / a.PerYear)
+		text = w.say("That is {1} s each time: the mean of its trials, corrected for the duration of their faults.", each)
 	}
 	if a.Soaked == nil {
 		return text
@@ -85,6 +89,19 @@ func withTriesMerged(entries []estimate.Entry) (all []estimate.Entry) {
 		sum.Downtime, sum.Less, sum.More = sum.Downtime+e.Downtime, sum.Less+e.Less, sum.More+e.More
 		if !e.Work { // each try has one entry for its answers
 			sum.Draw.Times += draw.Times
+		}
+	}
+	return all
+}
+
+// withQuietBatchesMerged has one entry for each stretch of a soak in which nothing has failed.
+func withQuietBatchesMerged(entries []estimate.Entry) (all []estimate.Entry) {
+	isQuiet := func(e estimate.Entry) bool { return e.Basis == ledger.Counted && e.Amount == estimate.Amount{} }
+	for _, e := range entries {
+		if last := len(all) - 1; last >= 0 && isQuiet(all[last]) && isQuiet(e) {
+			all[last].For += e.For
+		} else {
+			all = append(all, e)
 		}
 	}
 	return all
@@ -160,9 +177,11 @@ func tellingTrials(all []estimate.AuditedTrial) (places []int) {
 func (w wording) chargesTable(a estimate.Audit, i int) layout.Table {
 	trial, number := a.Trials[i], w.say("Trial {1} of {2}", strconv.Itoa(i+1), strconv.Itoa(len(a.Trials)))
 	caption := w.say("{1}: a fault of {2}", number, clockTime(trial.Seconds))
+	entries := trial.Entries
 	switch {
 	case trial.Soak:
 		caption = w.say("{1}: a soak of {2}", number, clockTime(trial.Seconds))
+		entries = withTriesMerged(withQuietBatchesMerged(entries))
 	case a.Seconds == modes.Year:
 		caption = w.say("{1}: a sample that stands for the year", number)
 	}
@@ -174,7 +193,7 @@ func (w wording) chargesTable(a estimate.Audit, i int) layout.Table {
 		{Title: w.say("Bounds, s"), Holds: layout.Numbers},
 		{Title: w.say("How it is known"), Holds: layout.Words},
 	}}
-	for _, e := range withTriesMerged(trial.Entries) {
+	for _, e := range entries {
 		var from, length, faults string
 		if e.For > 0 {
 			from, length, faults = clockTime(e.At), clockTime(e.For), strconv.Itoa(e.Faults)
@@ -222,6 +241,8 @@ func (w wording) howKnown(e estimate.Entry) string {
 	if d := e.Draw; d != nil {
 		if e.Downtime == 0 && e.More > 0 {
 			text = w.say("not simulated")
+		} else if d.Times > 0 {
+			text = w.say("forced, {1} s each time", chargedSeconds(e.Downtime/d.Times))
 		}
 		text = w.say("{1}: {2}", text, w.say("a rare draw of {1} at {2}, which comes {3} times in so long a soak", roughTime(d.Length.Seconds()), d.Path, roughPlain(d.Times)))
 	} else if e.Cause != "" {

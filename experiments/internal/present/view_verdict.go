@@ -18,18 +18,10 @@ import (
 func (v yearView) verdictSection(ofCauses causePriorities) layout.Section {
 	terms := append(v.causes(ofCauses), layout.Term{Label: v.say("Why undecided"), Text: v.whyUndecided()})
 	s := layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
-	if !v.year.Missed && !v.isPending() { // rarer outages would only add to a miss
-		s.Add(layout.Paragraph(v.soak()))
+	if !v.isPending() {
+		s.Add(layout.Paragraph(v.year.Soak.Caveat().In(v)))
 	}
 	return s
-}
-
-// soak says how long the soak test has watched, or what is missing without one.
-func (v yearView) soak() string {
-	if v.year.Soak == nil {
-		return v.say("No soak test (--soak) has run, so outages that come by chance may be missing.")
-	}
-	return v.year.Soak.Caveat().In(v)
 }
 
 func (v yearView) verdict() layout.Verdict {

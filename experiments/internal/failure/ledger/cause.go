@@ -91,7 +91,7 @@ var causeTexts = [...]string{
 	WhyMovingShare:    "the time in which the measure is still rising or falling",
 	WhyErratic:        "outages from randomly tripped probes, health checks or circuit breakers",
 	WhyDataLost:       "the time after the last repair, which counts as a loss of data",
-	WhySoak:           "outages that only the soak test has shown",
+	WhySoak:           "the full extent of outages that the soak test has found",
 	WhyRareDraws:      "rare, long draws and waiting work that outlast the soak test",
 	WhyGrowingQueue:   "a queue that still grows at the end of the soak test",
 	WhyHardware:       "the requests that pile up at disks, cores or links",

@@ -78,13 +78,16 @@ func (k Sort) String() string {
 	return k.key()
 }
 
+// CalmName is that of the time without any fault. Like every key, it must not change.
+const CalmName = "without any fault"
+
 // key begins the ID, on which random draws depend.
 func (k Sort) key() string {
 	switch {
 	case k.Many:
 		return "three or more at once"
 	case k.First == nil:
-		return "without any fault"
+		return CalmName
 	case k.Second == k.First:
 		return k.First.Name + ", two at once"
 	case k.Second != nil:

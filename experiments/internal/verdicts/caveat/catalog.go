@@ -167,6 +167,10 @@ var minor = []entry{
 		text: "A soak test (--soak) watched {1} without any fault, and at least {2} of each major fault. Rarer outages are not counted.",
 	},
 	{
+		code: Unsoaked, direction: Optimistic,
+		text: "No soak test (--soak) has run, so outages that come by chance may be missing.",
+	},
+	{
 		code: ColdStart, direction: Optimistic,
 		text: "The system cannot start with cold caches under full load. Trials therefore begin after a slow ramp-up.",
 	},

@@ -55,6 +55,7 @@ const (
 	AssumedSettling      Code = "settling-assumed"
 	Soaked               Code = "soaked"
 	SoakedWithFaults     Code = "soaked-with-faults"
+	Unsoaked             Code = "not-soaked"
 	ColdStart            Code = "no-cold-start"
 	ProductSetting       Code = "product-setting"
 	LikelyMistake        Code = "likely-mistake"
