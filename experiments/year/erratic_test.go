@@ -126,12 +126,24 @@ measure: {to: 1m}`)
 // checks. That is 0.3% of 1,000 minutes, but four of five faults have no such outage.
 func TestWholeFaultsWithoutAnOutageDoNotRuleItOut(t *testing.T) {
 	tier.Middle(t)
-	r := decided(t, `
+	const design = `
 systems: {web: {kind: service, machines: 2, cores: 1, service: exponential(50ms), check: {interval: 10s, fall: 1, rise: 5}}}
 load: {users: {calls: web, rate: 13/s, deadline: 15s}}
 faults: {f: {kill: web.1, mtbf: 21.9d, repair: 1h}}
-`, 1, 526, year.Yield)
-	if bad := r.BadMinutes; bad.Low > 3 || bad.High < 3 {
-		t.Errorf("%v minutes", bad)
+`
+	withoutGoal, err := year.New(scenario(t, design+"measure: {to: 1m}"), year.Options{Seed: 1, Work: year.WorkPerSecond})
+	if err == nil {
+		err = withoutGoal.Refine(year.WorkPerSecond)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, r := range map[string]*year.Result{
+		"with a soak": decided(t, design, 1, 526, year.Yield),
+		"without one": withoutGoal.Result(0.95),
+	} {
+		if bad := r.BadMinutes; bad.Low > 3 || bad.High < 3 {
+			t.Errorf("%s: %v minutes", name, bad)
+		}
 	}
 }
