@@ -140,6 +140,19 @@ func TestEpisodesMeetEveryHour(t *testing.T) {
 	if t.Log(want, bad); bad.Low > 1.02*want || bad.High < 0.98*want || bad.High > 1.5*want {
 		t.Fail()
 	}
+	// The soaks must meet every hour too, and half the usual work tells the truth from a goal 11% above it.
+	for seed := range uint64(3) {
+		study, err := year.New(s, year.Options{Goal: 0.9995, Seed: seed + 1, Work: 15 * year.WorkPerSecond})
+		if err == nil {
+			err = study.Conclude(nil)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := study.Result(0.95); !r.Met || r.BadMinutes.Low > want || r.BadMinutes.High < want {
+			t.Errorf("seed %d: %+v, want %.0f; met: %t", seed+1, r.BadMinutes, want, r.Met)
+		}
+	}
 }
 
 // The twentieth delivery of a message fails after ten minutes.

@@ -227,6 +227,10 @@ func (p *Planner) furtherSoaks(l *estimate.Line) (o offer) {
 	if length <= 0 {
 		return o
 	}
+	// Soaks count by their length, and each has one hour. A long one would outweigh the rest of the day.
+	if p.Table.Facts.Daily {
+		least = max(least, int(float64(fair)*length.Seconds()/l.Held().Seconds()))
+	}
 	o.Steps = p.holds(state{Line: l, minutes: l.HeldMinutes()}, models[:min(len(models), least)], length, false, least)
 	o.cost = float64(p.Costs.PerSecond*length.Seconds()) + float64(float64(len(o.Steps))*float64(p.Costs.Trial))
 	left := math.Sqrt(l.Held().Seconds() / (l.Held() + length).Seconds())
