@@ -88,6 +88,13 @@ var deceptive = []struct {
 	// Half a day has 30 requests a second, of which one machine serves 20. The other half has 3.
 	{"one machine is too little at the peak, long", single, []string{"systems.web={machines: 2, service: 50ms, queue: 5, check: {interval: 1s, probe: connect}}",
 		"load.users={open: 3/s, arrivals: constant, surge: {at: 0s, for: 12h, times: 10, every: 1d}}"}, 24.35*60*0.5*10/16.5 + 1.6, 0.03},
+	// The machine is down for one hour in 720, whatever the load does.
+	{"a surge at the trough of a daily curve", single, []string{
+		`load.users={open: {peak: 5/s, trough: 0.2/s, peak-at: "14:00"}, surge: {at: 0s, for: 4h, times: 10, every: 1d}}`}, year.Minutes / 720, 0.02},
+	{"a lull in a daily curve", single, []string{
+		"load.users={open: {peak: 5/s, trough: 1/s}, surge: {at: 0s, for: 12h, times: 0.2, every: 1d}}"}, year.Minutes / 720, 0.02},
+	{"two surges that never meet", single, []string{
+		"load.users.surge=[{at: 0s, for: 6h, times: 5, every: 1d}, {at: 12h, for: 6h, times: 5, every: 1d}]"}, year.Minutes / 720, 0.02},
 }
 
 func TestWhatTheFirstSecondsHide(t *testing.T) {

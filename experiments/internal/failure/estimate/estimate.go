@@ -58,7 +58,7 @@ func (t *Table) Estimate(of Measure) *Estimate {
 		var usual float64 // the share that fails without a fault, which no other line counts again
 		if !l.Calm() {
 			usual = e.Lines[0].Minutes / Minutes
-			l.addUnknown()
+			l.addUnknown(t.Facts.MeanLoad())
 		}
 		t.applySoaks(l, usual)
 		l.average()
@@ -159,7 +159,7 @@ func (l *Line) mean(of func(*point) float64) (mean float64) {
 
 // addUnknown adds to the samples what only the row knows: how their lengths compare with the mean,
 // what their backlogs cost, and whether a collapse can hide in the time that they have skipped.
-func (l *Line) addUnknown() {
+func (l *Line) addUnknown(meanLoad float64) {
 	known, load := l.catchUps(), l.LeastLoad()
 	provocation, _ := l.Provocation()
 	for i := range l.points {
@@ -167,7 +167,7 @@ func (l *Line) addUnknown() {
 		p.longer = p.length - l.Often.Length
 		if l.Class != nil && l.Along == nil && p.Weight > 0 {
 			if !l.First.Planned() { // it strikes at all hours alike
-				p.heavier = float64(l.Often.Length * (p.Weight - 1))
+				p.heavier = float64(l.Often.Length * (p.Weight - meanLoad))
 			}
 			p.longer = float64(p.Weight*p.longer) + p.heavier
 		}

@@ -26,7 +26,8 @@ const brief = time.Minute
 
 // demand is how one load of the stage varies over the year.
 type demand struct {
-	mean float64 // requests a second over the year, if it is counted
+	mean    float64 // requests a second over the year, if it is counted
+	surging float64 // the part of that which its slow surges add
 
 	counted bool
 	lasts   bool             // for the whole year; others keep their times and rates
@@ -151,15 +152,15 @@ func (s *Stage) takeOver(load int) (mean float64) {
 	} else if c != nil {
 		d.rate, s.beat = float64(d.rate*meanLevel(c)), max(s.beat, c.Period)
 	}
+	var slow []workloads.Surge
 	for _, one := range surges {
-		more := 1 + float64((one.Times-1)*one.For.Seconds())/one.Every.Seconds()
 		switch {
 		case one.Every == 0:
 			s.remark(caveat.About(caveat.SurgeWithoutRate, l.Name))
 		case one.Every <= brief:
-			open.Surges, d.rate, s.beat = append(open.Surges, one), float64(d.rate*more), max(s.beat, one.Every)
+			open.Surges, d.rate, s.beat = append(open.Surges, one), float64(d.rate*(1+addedBy(one))), max(s.beat, one.Every)
 		default:
-			mean *= more
+			slow = append(slow, one)
 			s.surges = append(s.surges, experiments.Fault{
 				Name: cmp.Or(one.Name, "surge of "+l.Name+" at "+sim.FormatDuration(time.Duration(one.At))),
 				Kind: &experiments.FaultKind{Name: "surge"}, Harm: surge{load, one.Times},
@@ -167,7 +168,35 @@ func (s *Stage) takeOver(load int) (mean float64) {
 			})
 		}
 	}
-	return float64(mean * d.rate)
+	var added float64
+	for i, one := range slow {
+		added += float64(addedBy(one) * d.levelDuring(one, slow[:i]))
+	}
+	d.surging = float64(added * d.rate)
+	return float64((mean + added) * d.rate)
+}
+
+// addedBy returns the share by which a recurring surge raises the mean of a constant load.
+func addedBy(s workloads.Surge) float64 {
+	return float64((s.Times-1)*s.For.Seconds()) / s.Every.Seconds()
+}
+
+// levelDuring returns the mean level that a surge finds under the curve and some other surges. A surge
+// at night multiplies few requests, and two that keep their hours may never meet.
+func (d *demand) levelDuring(s workloads.Surge, others []workloads.Surge) (mean float64) {
+	const moments = 4096 // each in another recurrence, and further into it
+	for i := range moments {
+		at := time.Duration(s.At).Seconds() + float64(float64(i)*s.Every.Seconds()) + float64((float64(i)+0.5)*s.For.Seconds())/moments
+		level := d.level(at)
+		for _, other := range others {
+			since := at - time.Duration(other.At).Seconds()
+			if since >= 0 && math.Mod(since, other.Every.Seconds()) < other.For.Seconds() {
+				level = float64(level * other.Times)
+			}
+		}
+		mean += level / moments
+	}
+	return mean
 }
 
 func meanLevel(c *workloads.Curve) (mean float64) {

@@ -155,6 +155,7 @@ type Facts struct {
 	Daily     bool    // the load depends on the hour
 	WholeDays bool    // so much that a trial without faults goes through a whole day
 	PeakShare float64 // of the requests that fail at the peak without a fault
+	Surging   float64 // the share of the year's requests that slow surges add, which are modes of their own
 
 	// LonePods names the services that an autoscaler may shrink to one pod, and their node pools. For
 	// a fault of these the peak is not the worst hour.
@@ -169,11 +170,17 @@ type Facts struct {
 	Pools     []Pool   // by rule
 }
 
+// MeanLoad returns the mean Weight of trials at all hours of the day.
+func (f Facts) MeanLoad() float64 { return 1 - f.Surging }
+
 // Facts returns them.
 func (s *Stage) Facts() Facts {
 	f := Facts{
 		Daily: s.day > 0, WholeDays: s.lags, LonePods: s.lonePods, PeakShare: s.normal.Share(), Sites: s.sites, SitesMatter: s.distant,
 		Follows: s.followed != nil, KeepsData: s.losses != nil, Systems: s.systems,
+	}
+	for _, d := range s.demands {
+		f.Surging += float64(oneIf(d.counted)*d.surging) / s.rate
 	}
 	for _, x := range s.Rules {
 		p := s.poolOf(x)
