@@ -29,7 +29,7 @@ jobs:
           - {name: digests, parts: digests}
     runs-on: ubuntu-latest
     # The scripts install Debian's packages. Ubuntu's chromium is only a wrapper of a snap.
-    container: golang:1.26-bookworm
+    container: golang:1.27-bookworm
     timeout-minutes: 60
     env:
       # Go, staticcheck, nines lab and .ci/run all keep their caches under XDG_CACHE_HOME.
@@ -47,7 +47,7 @@ jobs:
       # Debian 12 has Node.js 18, which is too old for eslint.
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       # The checkout belongs to another user than the container's, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ github.ref_type == 'tag' && '--afresh' || '' }} ${{ matrix.parts }}
@@ -56,7 +56,7 @@ jobs:
     if: github.ref_type == 'tag'
     needs: check
     runs-on: ubuntu-latest
-    container: golang:1.26-bookworm
+    container: golang:1.27-bookworm
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7

@@ -60,7 +60,7 @@ function makeField({ choices }) {
 
 /**
  * showField leaves what is being typed alone, and what was refused.
- * @param {ReturnType<makeField>} row @param {Field} field @param {string} refused @param {boolean} isOther @param {(action: Change) => void} change
+ * @param {ReturnType<typeof makeField>} row @param {Field} field @param {string} refused @param {boolean} isOther @param {(action: Change) => void} change
  */
 function showField(row, field, refused, isOther, change) {
   const { input, name, help, problem } = row.views;

@@ -266,7 +266,7 @@ export class Questions {
   }
 }
 
-/** @typedef {ReturnType<makeDetails>} Details */
+/** @typedef {ReturnType<typeof makeDetails>} Details */
 
 function makeDetails() {
   const [headline, findings, rates, notes] = [element("div"), element("ul.findings"), element("div"), element("div")];
