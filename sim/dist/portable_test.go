@@ -97,8 +97,8 @@ func TestLogError(t *testing.T) {
 	worst := 0.0
 	for range 1500 {
 		for _, x := range []float64{
-			random.Float64(),             // as the samplers call it
-			0.75 + 0.75*random.Float64(), // where the reduction does nothing
+			random.Float64(),                                       // as the samplers call it
+			0.75 + 0.75*random.Float64(),                           // where the reduction does nothing
 			1 + math.Ldexp(random.NormFloat64(), -random.Intn(50)), // near the zero
 			math.Ldexp(1+random.Float64(), random.Intn(2046)-1022), // everywhere
 		} {

@@ -72,10 +72,10 @@ func TestExposed(t *testing.T) {
 func TestZones(t *testing.T) {
 	const zone = "topology.kubernetes.io/zone"
 	for pod, want := range map[string]string{
-		"topologySpreadConstraints: [{topologyKey: " + zone + "}]":           "true []",
-		"topologySpreadConstraints: [{topologyKey: kubernetes.io/hostname}]": "false []",
-		"nodeSelector: {" + zone + ": b}":                                    "false [b]",
-		"affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{podAffinityTerm: {topologyKey: " + zone + "}}]}}":                                           "true []",
+		"topologySpreadConstraints: [{topologyKey: " + zone + "}]":                                                                         "true []",
+		"topologySpreadConstraints: [{topologyKey: kubernetes.io/hostname}]":                                                               "false []",
+		"nodeSelector: {" + zone + ": b}":                                                                                                  "false [b]",
+		"affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{podAffinityTerm: {topologyKey: " + zone + "}}]}}": "true []",
 		"affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: " + zone + ", operator: In, values: [b, a]}]}]}}}": "true [a b]",
 	} {
 		if all, _ := read(t, app{pod: pod}.String()); fmt.Sprint(all[0].Zones, all[0].ZoneNames) != want {
