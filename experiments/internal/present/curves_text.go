@@ -141,10 +141,14 @@ func shownValues(all []curve) []int {
 			shown = words.Once(words.Once(shown, x.After), x.After+1)
 		}
 	}
-	for step := valuesShown - 2; step > 0; step-- {
-		shown = words.Once(shown, step*last/(valuesShown-1))
+	rows := valuesShown
+	if last >= valuesShown {
+		rows-- // for the line that says that some are left out
 	}
-	return slices.Sorted(slices.Values(shown[:min(len(shown), valuesShown)]))
+	for step := rows - 2; step > 0; step-- {
+		shown = words.Once(shown, step*last/(rows-1))
+	}
+	return slices.Sorted(slices.Values(shown[:min(len(shown), rows)]))
 }
 
 // The mark of each standing in the terminal's table, and its explanation below the table.

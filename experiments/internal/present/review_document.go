@@ -21,6 +21,9 @@ var (
 	limitPriorities  = []layout.Priority{1, 8}
 )
 
+// improvedSoakPriority makes the soak behind a "met" the last thing that a full screen leaves out.
+const improvedSoakPriority layout.Priority = 1
+
 func priorityAt(place int, first []layout.Priority) layout.Priority {
 	if place < len(first) {
 		return first[place]

@@ -51,13 +51,21 @@ func (v reviewView) improvement() string {
 	case a.Improved.Missed:
 		return language.Join(text, v.say("That still misses the goal."))
 	case a.Improved.Met:
-		return language.Join(text, v.say("That meets the goal."), a.Improved.Soak.Caveat().In(v))
+		return language.Join(text, v.say("That meets the goal."))
 	case r.BadMinutes.Value <= r.Budget && r.NoAllClear != "":
 		return language.Join(text, v.say("The goal stays undecided, because the scenario may be missing calls between services."))
 	case r.BadMinutes.Value <= r.Budget:
 		return language.Join(text, v.say("That is within the error budget, but not yet proven to meet the goal."))
 	}
 	return language.Join(text, v.say("That probably still misses the goal."))
+}
+
+// improvedSoak says how long the soak test has watched the improved design, if that meets the goal.
+func (v reviewView) improvedSoak() string {
+	if improved := v.review.Advice.Improved; improved != nil && improved.Met {
+		return improved.Soak.Caveat().In(v)
+	}
+	return ""
 }
 
 func (v yearView) minutesAYear(e year.Estimate) string {
@@ -313,7 +321,10 @@ func (v reviewView) adviceSection() layout.Section {
 		return s
 	}
 	s.Add(v.remedyCards(0)...)
-	s.Add(layout.Paragraph(language.Join(v.improvement(), v.status(), v.refused())))
+	outcome := func(soak string) layout.Block {
+		return layout.Paragraph(language.Join(v.improvement(), soak, v.status(), v.refused()))
+	}
+	s.Add(layout.At(improvedSoakPriority, outcome(v.improvedSoak())).Or(outcome("")))
 	for i, l := range a.Limits {
 		s.Add(layout.At(priorityAt(i, limitPriorities), layout.Paragraph(v.limit(l))))
 	}

@@ -19,7 +19,11 @@ func (v yearView) verdictSection(ofCauses causePriorities) layout.Section {
 	terms := append(v.causes(ofCauses), layout.Term{Label: v.say("Why undecided"), Text: v.whyUndecided()})
 	s := layout.Section{Topic: layout.OnVerdict, Blocks: []layout.Block{v.verdict(), terms}}
 	if !v.isPending() {
-		s.Add(layout.Paragraph(v.year.Soak.Caveat().In(v)))
+		soak := layout.At(layout.Essential, layout.Paragraph(v.year.Soak.Caveat().In(v)))
+		if v.year.Missed { // rarer outages would only add to a miss, so a full screen may leave this out
+			soak.Priority = layout.Screen
+		}
+		s.Add(soak)
 	}
 	return s
 }
