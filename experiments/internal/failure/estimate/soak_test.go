@@ -18,7 +18,7 @@ func soakOf(batches ...float64) Soak {
 	s := Soak{Trial: trial.Trial{Spec: trial.Spec{Soak: new(trial.Soak)}}}
 	s.Weight, s.Held = 1, batchLength*time.Duration(len(batches))
 	for i, seconds := range batches {
-		s.Ledger = s.Ledger.With(ledger.Charge{Phase: i, For: batchLength, Basis: ledger.Counted, Harm: ledger.Harm{Seconds: seconds}})
+		s.Ledger = s.Ledger.With(ledger.Charge{Phase: i, For: batchLength, Basis: ledger.Counted, Seconds: seconds})
 	}
 	return s
 }

@@ -10,7 +10,7 @@
 // The smallest program is
 //
 //	var l ledger.Ledger
-//	l = l.With(ledger.Charge{Basis: ledger.Counted, Harm: ledger.Harm{Seconds: 6.5}})
+//	l = l.With(ledger.Charge{Basis: ledger.Counted, Seconds: 6.5})
 //	harm := l.Sum(ledger.Yield)
 //
 // # Glossary

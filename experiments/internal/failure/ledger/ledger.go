@@ -71,7 +71,7 @@ const (
 
 // Doubted returns the charge of a doubt about the trial as a whole.
 func Doubted(account Account, d Doubt) Charge {
-	return Charge{Account: account, Basis: Unknown, Harm: Harm{Doubt: d}}
+	return Charge{Account: account, Basis: Unknown, Doubt: d}
 }
 
 // With returns the ledger with further charges. Those that say nothing are left out. A phase switches

@@ -12,8 +12,8 @@ import (
 // crash is the ledger of a fault of an hour, in which a tenth of the requests fail.
 func crash() (l ledger.Ledger) {
 	return l.With(
-		ledger.Charge{Phase: 1, For: 6 * time.Second, Basis: ledger.Counted, Harm: ledger.Harm{Seconds: 5}},
-		ledger.Charge{Phase: 1, At: 6 * time.Second, For: 4 * time.Second, Basis: ledger.Counted, Harm: ledger.Harm{Seconds: 1}},
+		ledger.Charge{Phase: 1, For: 6 * time.Second, Basis: ledger.Counted, Seconds: 5},
+		ledger.Charge{Phase: 1, At: 6 * time.Second, For: 4 * time.Second, Basis: ledger.Counted, Seconds: 1},
 		ledger.Charge{Phase: 1, At: 10 * time.Second, For: 3590 * time.Second, Basis: ledger.Skipped, Harm: ledger.Harm{Seconds: 359}.AllLasting()},
 		ledger.Doubted(ledger.Yield, ledger.Doubt{Why: ledger.WhyErratic}), // is empty
 		ledger.Charge{Phase: 2, At: time.Hour, For: 9 * time.Second, Basis: ledger.Counted},
@@ -37,7 +37,7 @@ func TestSums(t *testing.T) {
 	doubt := func(more, less float64) ledger.Doubt {
 		return ledger.Doubt{More: more, Less: less, Why: ledger.WhyRefill}
 	}
-	work := ledger.Charge{Account: ledger.Work, Basis: ledger.Computed, Harm: ledger.Harm{Seconds: 7}}
+	work := ledger.Charge{Account: ledger.Work, Basis: ledger.Computed, Seconds: 7}
 	for name, c := range map[string]struct {
 		of   ledger.Ledger
 		want ledger.Harm
@@ -65,7 +65,7 @@ func TestStretchingMovesWhatFollows(t *testing.T) {
 func TestALedgerIsAValue(t *testing.T) {
 	shared := slices.Grow(crash(), 1)
 	first := shared.With(ledger.Doubted(ledger.Yield, ledger.Doubt{More: 1}))
-	shared.With(ledger.Charge{Phase: 1, Basis: ledger.Counted, Harm: ledger.Harm{Seconds: 1}}, ledger.Doubted(ledger.Yield, ledger.Doubt{More: 2}))
+	shared.With(ledger.Charge{Phase: 1, Basis: ledger.Counted, Seconds: 1}, ledger.Doubted(ledger.Yield, ledger.Doubt{More: 2}))
 	shared.Times(2)
 	if !slices.Equal(shared, crash()) || first[len(first)-1].More != 1 {
 		t.Errorf("the ledgers have become\n%s\n%s", shared, first)

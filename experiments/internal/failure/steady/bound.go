@@ -81,7 +81,7 @@ func Bound(v *View, step Step, skipped time.Duration) ledger.Charge {
 	if rest.Heals {
 		d.Less = float64(rest.Share * v.worth(min(unknown, skipped)))
 	}
-	return ledger.Charge{For: unknown, Basis: ledger.Unknown, Harm: ledger.Harm{Doubt: d}}
+	return ledger.Charge{For: unknown, Basis: ledger.Unknown, Doubt: d}
 }
 
 // wants returns about how many events would have shown the end of a wait.

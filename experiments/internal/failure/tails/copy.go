@@ -208,9 +208,9 @@ func delaysMessages(harm param.Grouped) bool {
 // partsOf returns those of a mixture, which package dist does not hand out; nil for any other distribution.
 func partsOf(d dist.Distribution) []dist.Part {
 	v := reflect.Indirect(reflect.ValueOf(d))
-	for i := range v.NumField() {
-		if v.Field(i).Type() == reflect.TypeFor[[]dist.Part]() {
-			return exposed(v.Field(i)).Interface().([]dist.Part)
+	for _, field := range v.Fields() {
+		if field.Type() == reflect.TypeFor[[]dist.Part]() {
+			return exposed(field).Interface().([]dist.Part)
 		}
 	}
 	return nil

@@ -71,7 +71,7 @@ func (w *watch) addUp(x experiments.Expectation, account ledger.Account, o *expe
 		if to := min(thin.From, whole.To); to > from {
 			bad, cases := w.against(p, o, measure.Window{From: from, To: to})
 			r.Cases += cases
-			w.book(ledger.Charge{Account: account, For: to.Sub(from), Basis: ledger.Counted, Harm: ledger.Harm{Seconds: bad}})
+			w.book(ledger.Charge{Account: account, For: to.Sub(from), Basis: ledger.Counted, Seconds: bad})
 		}
 		from = max(from, thin.To)
 	}

@@ -92,7 +92,7 @@ func (w *watch) countProbe(thin *thinSpan, succeeded bool) {
 	if !succeeded {
 		w.probes.Bad++
 		w.probed += thin.weight
-		w.bookAt(thin.place, ledger.Charge{Basis: ledger.Probed, Harm: ledger.Harm{Seconds: thin.weight}})
+		w.bookAt(thin.place, ledger.Charge{Basis: ledger.Probed, Seconds: thin.weight})
 	}
 }
 
@@ -118,7 +118,7 @@ func (p *phase) awaitThinly() {
 	thinned, probed = p.out.Thinned-thinned, p.probed-probed
 	if !p.cancels && p.stress == nil {
 		unknown := ledger.Doubt{More: max(0, thinned-probed), Less: probed, Why: ledger.WhyThin}
-		p.bookAt(at, ledger.Charge{For: p.elapsed() - at.elapsed, Basis: ledger.Unknown, Harm: ledger.Harm{Doubt: unknown}})
+		p.bookAt(at, ledger.Charge{For: p.elapsed() - at.elapsed, Basis: ledger.Unknown, Doubt: unknown})
 	}
 	p.from = p.events()
 }

@@ -149,7 +149,7 @@ func (w *watch) collect() (seen steady.Window) {
 	}
 	w.counted += seen.Offered
 	unusual := seen.Bad - float64(w.usual.Share()*seen.Offered)
-	w.bookAt(w.place(), ledger.Charge{Basis: ledger.Counted, Harm: ledger.Harm{Seconds: unusual / w.stage.rate}})
+	w.bookAt(w.place(), ledger.Charge{Basis: ledger.Counted, Seconds: unusual / w.stage.rate})
 	return seen
 }
 
@@ -179,7 +179,7 @@ func (w *watch) sumUpCourse() {
 	}
 	o.Transient = float64(max(1, o.Weight) * w.now().Sub(w.start).Seconds())
 	o.Resolution = max(o.Resolution, 1/w.stage.rate)
-	w.book(ledger.Charge{Basis: ledger.Computed, Harm: ledger.Harm{Seconds: o.Backlog.Harm(o.Backlog.Unfilled), Doubt: ledger.Doubt{Why: ledger.WhyBacklog}}})
+	w.book(ledger.Charge{Basis: ledger.Computed, Seconds: o.Backlog.Harm(o.Backlog.Unfilled), Why: ledger.WhyBacklog})
 	o.misled = o.misled || o.Collapsed > 0 && o.Thinned > 0
 }
 
