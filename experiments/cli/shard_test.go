@@ -27,7 +27,7 @@ type outcome map[string]string
 
 var (
 	hostFacts     = regexp.MustCompile(`(?s)"host": \{.*?\n  \}`)
-	progressLines = regexp.MustCompile(`(?m)^nines: .*( to go|under way)\n`)
+	progressLines = regexp.MustCompile(`(?m)^nines: .*( to go|under way|the last trials and any soak test)\n`)
 )
 
 func outcomeOf(t *testing.T, out string, args ...string) outcome {
