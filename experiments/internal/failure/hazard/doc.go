@@ -12,8 +12,8 @@
 //
 // The smallest program is
 //
-//	watch := hazard.Watch(world, deadline)
+//	surveying := hazard.BeginSurvey(world, deadline)
 //	err := world.Engine.Run(later)
-//	bounds := watch.End(scenario, utilisations).Under(risks)
+//	bounds := surveying.End(faults, utilisations).Under(risks)
 //	charges := bounds.Charges(hazard.Trial{AtStake: modes.Year})
 package hazard

@@ -64,8 +64,8 @@ func (b Bounds) Charges(t Trial) (all []ledger.Charge) {
 	return all
 }
 
-// Watching is a survey under way.
-type Watching struct {
+// Surveying is a survey under way.
+type Surveying struct {
 	world    *experiments.World
 	deadline time.Duration
 	since    sim.Time
@@ -74,21 +74,21 @@ type Watching struct {
 	unguarded []unguarded
 }
 
-// Watch begins the survey of a warm world without faults. The caller then lets it run at its peak load.
-func Watch(w *experiments.World, deadline time.Duration) Watching {
-	return Watching{w, deadline, w.Engine.Now(), busyTimes(w), unguardedIn(w, deadline)}
+// BeginSurvey begins the survey of a warm world without faults. The caller then lets it run at its peak load.
+func BeginSurvey(w *experiments.World, deadline time.Duration) Surveying {
+	return Surveying{w, deadline, w.Engine.Now(), busyTimes(w), unguardedIn(w, deadline)}
 }
 
 // End ends the survey. faults are those that trials will strike, and utilisations is by system.
-func (w Watching) End(faults []experiments.Fault, utilisations map[string]float64) Survey {
-	length, rooms := w.world.Engine.Now().Sub(w.since), roomsIn(w.world, faults)
+func (s Surveying) End(faults []experiments.Fault, utilisations map[string]float64) Survey {
+	length, rooms := s.world.Engine.Now().Sub(s.since), roomsIn(s.world, faults)
 	return Survey{
-		Gathering:   surveyGathering(w.busy, busyTimes(w.world), length),
-		Imbalance:   surveyImbalance(w.world),
+		Gathering:   surveyGathering(s.busy, busyTimes(s.world), length),
+		Imbalance:   surveyImbalance(s.world),
 		Overbooking: Overbooking{slices.ContainsFunc(rooms, room.isOverbooked)},
 		Orphans:     Orphans{rooms},
-		HalfOpen:    surveyHalfOpen(w.unguarded, unguardedIn(w.world, w.deadline), length, utilisations),
-		QuickReturn: surveyQuickReturn(w.world),
+		HalfOpen:    surveyHalfOpen(s.unguarded, unguardedIn(s.world, s.deadline), length, utilisations),
+		QuickReturn: surveyQuickReturn(s.world),
 	}
 }
 

@@ -49,7 +49,7 @@ func either(why ledger.Cause) Wait { return Wait{Why: why, Harms: true, Heals: t
 // awaitCounts waits for the systems that give no time by which they have settled.
 func awaitCounts(v *View) Wait {
 	const blindWindows = 10 // after the last fault, because nothing else would end that wait
-	watchedEnough := v.Last() && v.Since >= blindWindows*v.Step
+	watchedEnough := v.Last() && v.Since >= blindWindows*v.WindowMin
 	switch {
 	case v.blind() && !watchedEnough:
 		return either(ledger.SilenceOf(v.Silent))
@@ -95,7 +95,7 @@ func awaitRequests(v *View) Wait {
 		return Wait{Why: ledger.CollapseOf(v.Fragile), Harms: true}
 	case refills && (v.Failing() || v.Worse): // a cold cache matters only to these
 		return Wait{Why: ledger.WhyRefill, Heals: true}
-	case unsteady, mayGrow, v.Now < v.Changed.Add(v.Watch):
+	case unsteady, mayGrow, v.Now < v.Changed.Add(v.WatchMin):
 		return either(ledger.WhyUnsteady)
 	case mayLetGrow(v):
 		return Wait{Why: ledger.WhyBacklog, ForGrowth: true}
@@ -111,7 +111,7 @@ func awaitTimers(v *View) Wait {
 		return Wait{Why: v.Reacting, Until: v.Outlook.Until, Harms: true, Heals: true}
 	case Expires(v):
 		return Wait{Why: v.Expiring, Until: v.Outlook.ExpiresTo, Harms: true}
-	case v.Now < lastChange.Add(v.Lag+v.Step):
+	case v.Now < lastChange.Add(v.Lag+v.WindowMin):
 		return Wait{Why: ledger.WhyAfterChange, Brief: true, Harms: true, Heals: true}
 	}
 	return Wait{}
@@ -125,7 +125,7 @@ func awaitRecovery(v *View) Wait {
 	// A backlog that grows is an overload, wherever the leaders are.
 	dueToLeaders := v.LeadersExplain >= v.Latest.Share()/2 && v.Backlogs.Grows == nil
 	switch {
-	case v.Faulty && v.Queue.Drains(v.Now, v.Step):
+	case v.Faulty && v.Queue.Drains(v.Now, v.WindowMin):
 		return Wait{Why: ledger.WhyUnsteady, Heals: true}
 	case v.Last() && !dueToLeaders && v.withoutProgress() < collapseAfter(v):
 		return Wait{Why: ledger.WhyStillFailing, Harms: true, Collapse: true}
@@ -171,7 +171,7 @@ func DrainsHarmlessly(v *View, watched time.Duration) bool {
 	served := !v.Failing() && v.LastBad < v.Since/2
 	level := v.Latest.Like(v.Before) && v.Backlogs.Grows == nil
 	usersPass := !v.Saturated() || !v.Outlook.Metered && v.Latest.Like(v.Usual) // they do not wait behind it
-	return watched >= harmlessAfter*(v.Lag+v.Step) && served && level && usersPass
+	return watched >= harmlessAfter*(v.Lag+v.WindowMin) && served && level && usersPass
 }
 
 // mayLetGrow tells whether a backlog grows during a fault, and the trial has work left to watch it.
@@ -209,7 +209,7 @@ func watchedAtLeast(v *View) time.Duration {
 		turnsMax    = 2 * TurnsOfAll // failures that go on for longer are not the first ones of their users
 		quietHalves = 5              // of the time until the latest failure, because the gaps grow as failures die away
 	)
-	least, allAsked, manyAsked := v.Lag+windows*v.Step, TurnsOfAll*v.Turn, Span(WatchedMax/v.Rate)
+	least, allAsked, manyAsked := v.Lag+windows*v.WindowMin, TurnsOfAll*v.Turn, Span(WatchedMax/v.Rate)
 	lasting := v.All.persists() && v.Latest.Share() > undiminished*v.All.Share()
 	switch {
 	case v.Last() && v.LastBad > 0 && !v.Failing():

@@ -39,14 +39,14 @@ func Decide(v *View) Step {
 	)
 	w := withAlerts(v, Await(v))
 	spent := v.Spent > Allowance(v, w)
-	pastOnset := v.Now.Sub(v.Began) >= v.Lag+windowsMin*v.Step
+	pastOnset := v.Now.Sub(v.Began) >= v.Lag+windowsMin*v.WindowMin
 	switch {
 	case w.Why == nil:
 		return Step{Action: conclude(v)}
 	case w.ForGrowth && spent:
 		return Step{Action: StopGrowing, Wait: w}
 	case w.Brief && v.Spent <= briefWaits*v.WaitWork+v.TimerWork:
-		return Step{Action: Watch, Length: WholeBeats(max(v.Step, v.Lag/looksPerLag), v.Beat), Wait: w}
+		return Step{Action: Watch, Length: WholeBeats(max(v.WindowMin, v.Lag/looksPerLag), v.Beat), Wait: w}
 	case spent && pastOnset && neverRecovers(v, w):
 		return Step{Action: NoRecovery, Wait: w}
 	case spent && pastOnset:
@@ -88,7 +88,7 @@ func goOn(v *View, w Wait) Step {
 	if w.Until > v.Now {
 		length = min(length, w.Until.Sub(v.Now))
 	}
-	return Step{Action: Watch, Length: WholeBeats(max(v.Step, length), v.Beat), Wait: w}
+	return Step{Action: Watch, Length: WholeBeats(max(v.WindowMin, length), v.Beat), Wait: w}
 }
 
 // Allowance returns how much work a phase may take for a wait.

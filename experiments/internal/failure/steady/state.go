@@ -86,7 +86,7 @@ func (s *State) relaxation(in Setting) time.Duration {
 	d := Span(min(RelaxationArrivals*queue*queue, arrivalsMax) / in.Offering)
 	// A latency that stays the same may only mean that the requests go farther.
 	if math.Abs(a-b) <= max(latencyErrors*math.Sqrt(varianceA+varianceB), min(a, b)/partOfLatency) {
-		return min(d, windows*in.Step)
+		return min(d, windows*in.WindowMin)
 	}
 	return d
 }

@@ -22,7 +22,7 @@ func settled() *steady.View {
 	good := steady.Window{Offered: 200, Latency: 2, Squares: 0.04}
 	return &steady.View{
 		Setting: steady.Setting{
-			Lag: 2 * time.Second, Step: 2 * time.Second, Turn: time.Second, Rescue: 30 * time.Minute, Rate: 100, Offering: 100,
+			Lag: 2 * time.Second, WindowMin: 2 * time.Second, Turn: time.Second, Rescue: 30 * time.Minute, Rate: 100, Offering: 100,
 			Baseline: steady.Baseline{Usual: good, Normal: good}, UsualBacklogs: []int64{10, 10}, Systems: []string{"db"},
 		},
 		Budget: steady.Budget{Spent: 60_000, Room: 10_000_000, WaitWork: 400_000, TimerWork: 100_000, GrowthWork: 600_000, Busy: 1000, Idle: 10},
@@ -91,8 +91,8 @@ func apply(t *testing.T, v *steady.View, words []string) {
 		v.All.Again, v.All.BadAgain = v.All.Offered, v.All.Bad
 	case "window":
 		words = append(words, "10")
-		v.Now = v.Now.Add(v.Step)
-		v.NoteWindow(window(number(1), number(2)), v.Step, v.Setting, v.Last())
+		v.Now = v.Now.Add(v.WindowMin)
+		v.NoteWindow(window(number(1), number(2)), v.WindowMin, v.Setting, v.Last())
 	case "backlogs", "shared":
 		outlooks := []experiments.Outlook{{Backlog: int64(number(1)), Queued: int64(number(2))}, {}}
 		if words[0] == "shared" {

@@ -27,8 +27,8 @@ type Strides struct {
 // StrideLength returns how far a stride may go towards an instant; 0 if none may be taken.
 func StrideLength(v *View, until sim.Time) time.Duration {
 	const growth = 2 // each stride is so many times the time since the change
-	least := v.Lag + ThinWindowsMin*v.Step
-	reserve := v.Lag + v.Step // the next change meets the real load
+	least := v.Lag + ThinWindowsMin*v.WindowMin
+	reserve := v.Lag + v.WindowMin // the next change meets the real load
 	if v.Worse {
 		reserve += v.LeadIn
 	}
@@ -62,10 +62,10 @@ func MayProbe(v *View, until sim.Time) bool {
 }
 
 // Lead returns how long the real load must run after a thin one, before a window shows its requests.
-func (s Setting) Lead() time.Duration { return s.Lag + max(s.Step, s.LeadIn) }
+func (s Setting) Lead() time.Duration { return s.Lag + max(s.WindowMin, s.LeadIn) }
 
 // SliceMin returns the shortest slice that saves enough.
-func (s Setting) SliceMin() time.Duration { return ThinWindowsMin * (s.Lead() + s.Step) }
+func (s Setting) SliceMin() time.Duration { return ThinWindowsMin * (s.Lead() + s.WindowMin) }
 
 // sliceLength returns how far a slice may go towards an instant; 0 if none may be taken. The place of
 // its window is drawn, so it is right on average whatever changes in it.

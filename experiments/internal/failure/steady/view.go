@@ -20,13 +20,13 @@ type View struct {
 
 // Setting is what is known of the scenario before a phase begins.
 type Setting struct {
-	Lag    time.Duration // until the outcome of a request is known
-	Step   time.Duration // the shortest window
-	Beat   time.Duration // the period of a load that changes quickly; 0: none does
-	Turn   time.Duration // in which each user asks once, on average
-	LeadIn time.Duration // of real load, after which a thin one has left no trace
-	Watch  time.Duration // for so long at least the user wants each change watched
-	Rescue time.Duration // until somebody would end an outage that does not end by itself
+	Lag       time.Duration // until the outcome of a request is known
+	WindowMin time.Duration // the shortest window
+	Beat      time.Duration // the period of a load that changes quickly; 0: none does
+	Turn      time.Duration // in which each user asks once, on average
+	LeadIn    time.Duration // of real load, after which a thin one has left no trace
+	WatchMin  time.Duration // for so long at least the user wants each change watched
+	Rescue    time.Duration // until somebody would end an outage that does not end by itself
 
 	Rate     float64 // requests a second, on average over the year
 	Offering float64 // and at the hour of the phase
@@ -162,7 +162,7 @@ func (v *View) Saturated() bool {
 func (v *View) timersRun() bool { return v.Outlook.Until > v.Now }
 
 // blind tells whether a system can change at any time, as far as is known.
-func (s Setting) blind() bool { return s.Silent != "" && s.Watch == 0 }
+func (s Setting) blind() bool { return s.Silent != "" && s.WatchMin == 0 }
 
 // worth returns the bad seconds of a span in which all requests fail.
 func (s Setting) worth(d time.Duration) float64 { return float64(d.Seconds() * (s.Offering / s.Rate)) }

@@ -18,7 +18,7 @@ func (p *phase) fastForward(length time.Duration, until sim.Time) {
 	p.seen.NoteBreak()
 	p.read()
 	p.seen.Backlogs.Queued = nil
-	if p.left < in.SliceMin()+in.Lead()+in.Step || until.Sub(p.now()) < in.SliceMin() {
+	if p.left < in.SliceMin()+in.Lead()+in.WindowMin || until.Sub(p.now()) < in.SliceMin() {
 		p.look(in.Lead()) // what comes next is watched at the real load
 	}
 }
@@ -91,7 +91,7 @@ func (p *phase) noteSettled(until sim.Time) {
 // sample returns the share of the requests that fail in a steady state.
 func (p *phase) sample() float64 {
 	in, enough := p.setting(), steady.Span(sampleRequests/p.stage.rate)
-	length := p.stage.whole(max(in.Step, min(p.seen.Since/steady.LookPart, enough)))
+	length := p.stage.whole(max(in.WindowMin, min(p.seen.Since/steady.LookPart, enough)))
 	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
 		cycle = steady.CyclesWatched*cycle + p.part(cycle)
 		fits := cycle/steady.Slices >= in.SliceMin() && cycle+in.Lead() < p.left

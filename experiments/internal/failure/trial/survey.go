@@ -184,7 +184,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		}
 	}
 	const looks = 20 // at the backlogs, so that a further one is seldom the largest
-	watching := hazard.Watch(w.world, s.lag)
+	surveying := hazard.BeginSurvey(w.world, s.lag)
 	w.restartGauges()
 	n.levels = make([]int64, len(w.world.Systems)+1)
 	for range looks {
@@ -206,7 +206,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		w.assumeWork()
 		n.perRequest = w.perRequest
 	}
-	n.hazards = watching.End(s.Scenario.Faults, n.bySystem)
+	n.hazards = surveying.End(s.Scenario.Faults, n.bySystem)
 	p.learnRoutines(&n)
 	o, err := w.close()
 	s.Did(o.Events)

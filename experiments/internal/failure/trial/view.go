@@ -85,7 +85,7 @@ func (p *phase) allowance() int64 { return steady.Allowance(p.view(), steady.Wai
 func (w *watch) setting() steady.Setting {
 	s := w.stage
 	return steady.Setting{
-		Lag: s.lag, Step: w.step(), Beat: s.beat, Turn: w.turn(), LeadIn: w.leadIn, Watch: s.Watch, Rescue: s.Rescue,
+		Lag: s.lag, WindowMin: w.step(), Beat: s.beat, Turn: w.turn(), LeadIn: w.leadIn, WatchMin: s.Watch, Rescue: s.Rescue,
 		Rate: s.rate, Offering: w.offering,
 		Baseline: w.baseline(), UsualShare: s.shareAt[w.out.Leaders], UsualCold: w.cold, UsualBacklogs: s.levels,
 		Systems: s.systems, Silent: s.silent, StaleReads: s.watchesStaleness(),
