@@ -1,0 +1,2 @@
+// Package outages holds a log of the outages of a fleet of machines.
+package outages
