@@ -28,6 +28,7 @@ type Fault struct {
 //	at: 10s, repair: exponential(1h)          once, until it is repaired
 //	life: exponential(30d), repair: 1h        over and over: it fails and is repaired
 //	every: 7d, for: 20s, stagger: 1m          a rolling release
+//	every: 1y, for: 1h, hits: 30%             a shock, which hits some of its targets
 //	follows: wear, wait: 30m, if: failing      somebody steps in
 type Schedule struct {
 	At    sim.Time          // the first episode begins; with Life: the first life
@@ -41,6 +42,10 @@ type Schedule struct {
 	Unphased bool          // Every was given without At: the first episode begins at a drawn time
 	Together float64       // of each(): the share of episodes that take a second target along
 	Stagger  time.Duration // of rolling(): from one target to the next; Every is then from one round to the next
+
+	// Hits makes the fault a shock. It is the probability that an occurrence strikes a machine, component or
+	// site of the target, for each independently. All that are struck are repaired together. nil: it strikes all.
+	Hits *float64
 
 	Follows string            // the fault that this one follows, instead of At; empty: none
 	Wait    dist.Distribution // since that one began; nil: none
@@ -76,6 +81,8 @@ func (s *Schedule) Periodic() bool {
 func (s *Schedule) related() []param.Param {
 	return []param.Param{
 		{Name: "together", Label: "common-cause share", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures), or with each-site() a second site; the two are repaired separately"},
+		{Name: "hits", Label: "share hit by a shock", Yields: true, Value: param.Maybe(&s.Hits, param.Share),
+			Doc: "the probability that an occurrence strikes each machine or disk of the target, or with each-site() each whole site; those that it strikes fail together and are repaired together (a common shock); default: 100%"},
 		{Name: "stagger", Label: "time between machines", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
 		{Name: "follows", Label: "triggering fault", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
 		{Name: "wait", Label: "delay after the trigger", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},

@@ -23,7 +23,7 @@ const (
 // faults that come after it.
 type Blow struct {
 	Fault *Fault
-	Turn  int64         // which of the targets of each(), each-site() or rolling() it hits, from 0
+	Turn  int64         // which of the targets of each(), each-site(), rolling() or a shock it hits, from 0
 	After time.Duration // since the first blow of the incident
 	For   time.Duration // Endless if nothing ends it
 }
@@ -66,10 +66,10 @@ func (s *Scenario) Follow(blows []Blow, f *Fault, turn, turns int64, draws *sim.
 	return blows
 }
 
-// Turns returns how many targets a fault hits one by one: those of each(), each-site() or rolling(), or else 1.
+// Turns returns how many targets a fault hits one by one: those of each(), each-site(), rolling() or a shock, or else 1.
 func (w *World) Turns(f *Fault) int64 {
 	switch t := &f.Target; {
-	case !t.Each && !t.Rolling:
+	case !f.takesTurns():
 		return 1
 	case t.Components:
 		return int64(len(w.chosen(t.Groups[0], func(Component) uint64 { return 0 })))

@@ -115,7 +115,11 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 		turn = 0
 	}
 	end := func() {}
-	if j.world.holds(f.If) {
+	switch {
+	case !j.world.holds(f.If):
+	case f.Hits != nil:
+		end = j.shock(n)
+	default:
 		if end = j.strike(n, turn); end == nil {
 			return
 		}
@@ -130,14 +134,17 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 
 // strike does the harm of episode n, until end. end is nil if a rolling fault has no such turn.
 func (j *injector) strike(n, turn uint64) (end func()) {
-	w, e, f := j.world, j.world.Engine, j.fault
-	if len(w.Episodes) >= 2*EpisodesMax {
-		panic(&sim.LimitError{Limit: "strikes of faults", Max: 2 * EpisodesMax, At: e.Now()})
-	}
 	targets, more := j.targets(n, turn)
 	if !more {
 		return nil
 	}
+	return j.harm(targets)
+}
+
+// harm begins an episode at some targets, and at the components in j.struck. It lasts until end.
+func (j *injector) harm(targets [][]nodes.ID) (end func()) {
+	w, e, f := j.world, j.world.Engine, j.fault
+	j.checkEpisodes()
 	episode := &Episode{Fault: j.of, As: f, Targets: targets, From: e.Now(), To: sim.Never, cause: e.Cause()}
 	w.Episodes = append(w.Episodes, episode)
 	fold(e, targets)
@@ -163,6 +170,13 @@ func (j *injector) strike(n, turn uint64) (end func()) {
 	return func() {
 		w.Undo(episode)
 		w.unrepaired -= awaited
+	}
+}
+
+// checkEpisodes ends a run that has no room for another episode.
+func (j *injector) checkEpisodes() {
+	if len(j.world.Episodes) >= 2*EpisodesMax {
+		panic(&sim.LimitError{Limit: "strikes of faults", Max: 2 * EpisodesMax, At: j.world.Engine.Now()})
 	}
 }
 
@@ -230,15 +244,21 @@ func (j *injector) length(n uint64) (length time.Duration, ends bool) {
 // targets resolves whom episode n hits; more is false where a rolling fault
 // has been everywhere.
 func (j *injector) targets(n, turn uint64) (targets [][]nodes.ID, more bool) {
-	targets, more = j.aims(n, turn)
+	if targets, more = j.aims(n, turn); more {
+		targets = j.withTenants(targets)
+	}
+	return targets, more
+}
+
+// withTenants adds the processes that are hit because they share a machine with a target.
+func (j *injector) withTenants(targets [][]nodes.ID) [][]nodes.ID {
 	switch k := j.fault.Kind; {
-	case !more:
 	case k.Machinewide:
 		targets[0] = j.world.tenants(targets[0])
 	case k.Downs && !k.Gradual && len(targets) == 1: // a node of a pool freezes or dies with its pods
 		targets[0] = j.world.withPoolTenants(targets[0])
 	}
-	return targets, more
+	return targets
 }
 
 // aims is targets without those that only share a machine with them.
@@ -251,14 +271,14 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 		return nil, true
 	case t.Components:
 		return j.components(n, turn)
-	case t.Rolling || t.Each:
+	case j.fault.takesTurns():
 		all := w.units(j.fault, j.ticket(0))
 		if turn >= uint64(len(all)) {
 			return nil, false
 		}
 		return j.aimAt(all[turn], n), true
 	case j.fault.Kind.Groups:
-		return w.parted(t, nil, j.ticket(n), j.fault.Kind), true
+		return w.parted(j.fault, nil, j.ticket(n)), true
 	}
 	return [][]nodes.ID{w.resolve(t.Groups[0], j.ticket(n), nil, j.fault.Kind)}, true
 }
@@ -268,7 +288,7 @@ func (j *injector) aimAt(u unit, n uint64) [][]nodes.ID {
 	w, f := j.world, j.fault
 	own := w.within(u, f.Kind)
 	if f.Kind.Groups {
-		return w.parted(&f.Target, own, j.ticket(n), f.Kind)
+		return w.parted(f, own, j.ticket(n))
 	}
 	return [][]nodes.ID{own}
 }
@@ -277,19 +297,25 @@ func (j *injector) aimAt(u unit, n uint64) [][]nodes.ID {
 func (j *injector) components(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	choice := n
-	if t.Rolling || t.Each {
+	if j.fault.takesTurns() {
 		choice = 0
 	}
 	j.struck = w.chosen(t.Groups[0], func(c Component) uint64 {
 		s := j.draws.target.At(sim.Cause(choice), sim.HashString(c.String()))
 		return s.Uint64()
 	})
-	if t.Rolling || t.Each {
+	if j.fault.takesTurns() {
 		if turn >= uint64(len(j.struck)) {
 			return nil, false
 		}
 		j.struck = j.struck[turn : turn+1]
 	}
+	return j.ownersOfStruck(), true
+}
+
+// ownersOfStruck returns the machines of the components in j.struck, as the one group of an episode.
+func (j *injector) ownersOfStruck() [][]nodes.ID {
+	w := j.world
 	var systems []string
 	var owners []nodes.ID
 	for _, c := range j.struck {
@@ -301,7 +327,7 @@ func (j *injector) components(n, turn uint64) (targets [][]nodes.ID, more bool) 
 		}
 	}
 	slices.Sort(owners)
-	return [][]nodes.ID{append(w.owners(systems), slices.Compact(owners)...)}, true
+	return [][]nodes.ID{append(w.owners(systems), slices.Compact(owners)...)}
 }
 
 // Calling is an event that is a function: what ends an episode, for example.

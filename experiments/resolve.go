@@ -155,8 +155,9 @@ func (w *World) at(site string, machines []nodes.ID) (there []nodes.ID) {
 // to the first group that chooses it. A site's group has its clients in it.
 // A single group is followed by one of everybody who is left. If the target goes through
 // machines or sites, own has those whose turn it is.
-func (w *World) parted(t *Target, own []nodes.ID, draw ticket, kind *FaultKind) [][]nodes.ID {
-	rest, takesTurns := len(t.Groups) == 1, t.Each || t.Rolling
+func (w *World) parted(f *Fault, own []nodes.ID, draw ticket) [][]nodes.ID {
+	t, kind := &f.Target, f.Kind
+	rest, takesTurns := len(t.Groups) == 1, f.takesTurns()
 	taken := make(map[nodes.ID]bool)
 	groups := make([][]nodes.ID, max(2, len(t.Groups)))
 	side := make(map[nodes.ID]int) // the group of a machine, from 1

@@ -24,7 +24,7 @@ type Target struct {
 	// Side is the one of the Groups that Each or Rolling goes through.
 	Side int
 	// Sites is the argument of each-site(), or nil. Whole sites are hit, whatever it names. So in a decoded
-	// scenario, the group of Side lists these sites.
+	// scenario, the group of Side lists these sites. Those of a shock share one schedule, so Each is false.
 	Sites *Selector
 }
 
@@ -230,13 +230,15 @@ func (t Target) node() *document.Node {
 // group prints one of the groups.
 func (t Target) group(i int) string {
 	switch text := t.Groups[i].String(); {
-	case i != t.Side || !t.Each && !t.Rolling:
+	case i != t.Side:
 		return text
 	case t.Sites != nil:
 		return eachSite + "(" + t.Sites.String() + ")"
 	case t.Each:
 		return eachMachine + "(" + text + ")"
-	default:
+	case t.Rolling:
 		return rolling + "(" + text + ")"
+	default:
+		return text
 	}
 }

@@ -8,8 +8,11 @@ import (
 	"nines/sim"
 )
 
-// unit is one of the targets that a fault hits one by one: a machine of each() or rolling(), or a
-// site of each-site().
+// takesTurns tells whether the fault hits its targets one by one.
+func (f *Fault) takesTurns() bool { return f.Target.Each || f.Target.Rolling || f.Hits != nil }
+
+// unit is one of the targets that a fault hits one by one: a machine of each(), rolling() or a shock,
+// or a site of each-site().
 type unit struct {
 	site    string // empty for a machine
 	machine nodes.ID

@@ -203,6 +203,9 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 		d.Errorf(until, "`until` must be later than the first occurrence")
 	}
 	d.related(fault, f, wild)
+	if fault.Hits != nil {
+		d.shock(fault, f, wild)
+	}
 	if wild {
 		d.monkey(fault, f)
 		return

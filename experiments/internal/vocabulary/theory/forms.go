@@ -30,7 +30,7 @@ func (s subject) isCrashAvailability() bool {
 
 // failsAndRepairs tells whether the measure is of a whole run in which the fault alternates with its repair.
 func (s subject) failsAndRepairs() bool {
-	alternates := s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil
+	alternates := s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil && s.fault.Hits == nil
 	return s.Args["when"] == "" && alternates
 }
 
@@ -39,7 +39,8 @@ func (s subject) failsAndRepairs() bool {
 func ofRegister(s subject) form {
 	places := s.System(s.system).Options.Places() // where its machines are
 	n := places.Machines()
-	onePartition := s.traits.Links == faultkind.Split && s.fault.Lasts && s.fault.Every == nil && !s.fault.Target.Each && !s.fault.Target.Rolling
+	oneByOne := s.fault.Target.Each || s.fault.Target.Rolling || s.fault.Hits != nil
+	onePartition := s.traits.Links == faultkind.Split && s.fault.Lasts && s.fault.Every == nil && !oneByOne
 	fixedRatePerSite := s.load.Pinned && s.load.Open != nil // Pinned: clients call only machines at their own site
 	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
 	onlyQuorumMatters := n == 1 || places.Coordinators != nil // Coordinators: separate machines that serve the clients
