@@ -16,13 +16,7 @@ import (
 
 // fromFile reads the rates a second of the file that a node names.
 func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
-	for _, e := range g.Entries(v.where) {
-		filter := dist.Filter{Column: e.Key.Text}
-		for _, value := range g.oneOrMore(e.Value) {
-			filter.Values = append(filter.Values, g.String(value))
-		}
-		v.file.Where = append(v.file.Where, filter)
-	}
+	v.file.Where = g.filters(v.where)
 	if v.counter != nil {
 		v.file.Counter = new(g.Bool(v.counter))
 	}
@@ -44,6 +38,18 @@ func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
 		}
 	}
 	return r.Divided(cmp.Or(v.per, time.Second).Seconds())
+}
+
+// filters reads the key where of a table.
+func (d *decoder) filters(n *document.Node) (all []dist.Filter) {
+	for _, e := range d.Entries(n) {
+		filter := dist.Filter{Column: e.Key.Text}
+		for _, value := range d.oneOrMore(e.Value) {
+			filter.Values = append(filter.Values, d.String(value))
+		}
+		all = append(all, filter)
+	}
+	return all
 }
 
 var periodHint = regexp.MustCompile(`(?:^|[ _(\[])(?:(\d+ ?(?:s|m|min|h|d))|(minute|hour|day)(?:ly)?)(?:$|[ _)\]])|[ _(\[](sec|min|h)(?:ond|r)?[)\]]?$`)

@@ -48,6 +48,7 @@ type recorded struct {
 	parsed     map[string]dist.Distribution
 	recordings map[string]curve.Recording
 	curves     map[string]*workloads.Curve
+	logs       outageLogs
 	wrong      map[string]bool  // what is wrong with files
 	failed     map[string]error // summaries, which are too slow to try again
 	lenient    bool             // see isKept
@@ -213,7 +214,7 @@ func (s *recorded) once(all []*document.Error) []*document.Error {
 func newRecorded(outside fs.FS) *recorded {
 	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution),
 		recordings: make(map[string]curve.Recording), curves: make(map[string]*workloads.Curve), failed: make(map[string]error), wrong: make(map[string]bool),
-		compared: make(map[string]bool)}
+		compared: make(map[string]bool), logs: newOutageLogs()}
 }
 
 // use lets distributions name the files of s.

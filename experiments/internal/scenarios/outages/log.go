@@ -10,6 +10,11 @@ type Log struct {
 	Outages []Outage
 	// Length is the time for which the fleet was watched. No outage ends later.
 	Length time.Duration
+
+	// Remarks say what was assumed, merged or left out. Each begins with the name of the file.
+	Remarks []string
+	// Warnings are those Remarks that doubt what the file means.
+	Warnings []string
 }
 
 // Outage is a time in which one machine was down.
