@@ -223,7 +223,8 @@ func unstruck(o *experiments.Observation) (names []string) {
 			return p.Fault == f.Name && !p.Missed && counts
 		}
 		isNobody := func(s experiments.Selector) bool { return s.None }
-		switchedOff := f.Off() || f.Chance != nil && !(*f.Chance > 0) || slices.ContainsFunc(f.Target.Groups, isNobody)
+		isZero := func(chance *float64) bool { return chance != nil && !(*chance > 0) }
+		switchedOff := f.Off() || isZero(f.Chance) || isZero(f.Hits) || slices.ContainsFunc(f.Target.Groups, isNobody)
 		if !switchedOff && f.If != experiments.Failing && !slices.ContainsFunc(o.Episodes, struck) {
 			names = append(names, f.Name)
 		}
