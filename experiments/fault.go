@@ -46,6 +46,9 @@ type Schedule struct {
 	// Hits makes the fault a shock. It is the probability that an occurrence strikes a machine, component or
 	// site of the target, for each independently. All that are struck are repaired together. nil: it strikes all.
 	Hits *float64
+	// Repairers limits the targets of each() or each-site() that are repaired at a time. The others wait,
+	// in the order of their failures. 0: nobody waits.
+	Repairers int64
 
 	Follows string            // the fault that this one follows, instead of At; empty: none
 	Wait    dist.Distribution // since that one began; nil: none
@@ -120,7 +123,7 @@ func (s *Schedule) Keys() []param.Param {
 		{Name: "for", Label: "%s length", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long the fault lasts; default: to the end of the run; 0s: the fault is disabled"},
 		{Name: "every", Label: "%s period", Value: param.Times(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
 		{Name: "life", Label: "MTTF", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
-		{Name: "repair", Label: "repair time", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.Times(&s.Mend), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
+		{Name: "repair", Label: "repair time", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.OrGroup(param.Times(&s.Mend), repairKeys{s}, "time"), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
 		{Name: "until", Label: "last %s start", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "no new occurrence starts after this time"},
 	}, s.related()...)
 }
@@ -137,13 +140,14 @@ func (s *Schedule) Entries() []document.Entry {
 	if s.Lasts {
 		add("for", sim.FormatDuration(s.For))
 	}
-	for _, d := range []struct {
-		key string
-		of  dist.Distribution
-	}{{"every", s.Every}, {"life", s.Life}, {"repair", s.Mend}} {
-		if isDerived := d.key == "life" && s.Availability > 0; d.of != nil && !isDerived {
-			add(d.key, d.of.String())
-		}
+	if s.Every != nil {
+		add("every", s.Every.String())
+	}
+	if s.Life != nil && s.Availability == 0 { // otherwise it is derived
+		add("life", s.Life.String())
+	}
+	if s.Mend != nil {
+		entries = append(entries, document.NewEntry("repair", repairKeys{s}.node()))
 	}
 	if s.Until != 0 {
 		add("until", sim.FormatDuration(s.Until.Sub(sim.Start)))

@@ -89,6 +89,8 @@ type Repair struct {
 	Time     dist.Distribution
 	Serial   bool              // one at a time, first failed first; otherwise each at once, on its own
 	Delivery dist.Distribution // how long a spare is under way that is ordered when one fails; nil: there always is one
+
+	Repairers int64 // of each array; 0: as Serial says
 }
 
 // Params returns the parameters of a repair.
@@ -98,6 +100,7 @@ func (r *Repair) Params() []param.Param {
 		{Name: "discipline", Label: "repair discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
 				"tolerates m failed disks, serial repair makes data loss about m! times as likely if repair times are exponential. With a fixed repair time, it makes little difference"},
+		{Name: "repairers", Label: "repairers", Value: param.Int(&r.Repairers, 1, 1), Doc: "how many disks of an array are repaired at a time; 1 is the same as `discipline: serial`; default: all"},
 		{Name: "delivery", Label: "spare delivery time", Value: param.Times(&r.Delivery),
 			Doc: "how long a new spare takes to arrive after a failure; default: no wait if `time` is set; otherwise no disk is delivered"},
 	}

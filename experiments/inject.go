@@ -24,6 +24,7 @@ type injector struct {
 	count  uint64      // episodes begun
 	begin  sim.Kind
 	end    sim.Kind
+	crew   *crew      // repairs its target, if that can have to wait
 	stop   Calling    // ends the latest episode
 	ending sim.Handle // of the event that will do that
 }
@@ -45,9 +46,10 @@ func (w *World) inject() {
 			all.first()
 			continue
 		}
+		shared := newCrew(f.Repairers)
 		for turn, u := range w.units(f, all.ticket(0)) {
 			j := w.injector(f, &u)
-			j.turn = int64(turn)
+			j.turn, j.crew = int64(turn), shared
 			j.first()
 		}
 	}
@@ -228,6 +230,8 @@ func (j *injector) until(n uint64, end func()) {
 	switch length, ends := j.length(n); {
 	case f.Kind.Instant:
 		j.stop()
+	case j.crew != nil:
+		j.crew.request(e, repairOrder{length, j.stop, sim.Event{Kind: j.end, Arg: n}})
 	case ends:
 		j.ending = e.Schedule(e.Now().Add(length), j.stop, sim.Event{Kind: j.end, Arg: n})
 	}

@@ -164,7 +164,8 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	})
 	if repaired, ok := fault.Harm.(experiments.Repaired); ok {
 		table = param.Without(table, "repair")
-		fault.Mend = repaired.Repair().Time
+		repair := repaired.Repair()
+		fault.Mend, repair.Serial = repair.Time, repair.Serial || repair.Repairers == 1
 	}
 	monkey, wild := fault.Harm.(experiments.Monkey)
 	if wild {
@@ -203,6 +204,9 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 		d.Errorf(until, "`until` must be later than the first occurrence")
 	}
 	d.related(fault, f, wild)
+	if fault.Repairers > 0 {
+		d.repairers(fault, f)
+	}
 	if fault.Hits != nil {
 		d.shock(fault, f, wild)
 	}
@@ -212,6 +216,20 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	}
 	d.recurring(fault, f)
 	d.wearing(s, fault, f)
+}
+
+// repairers checks a fault whose targets wait for their repairs.
+func (d *decoder) repairers(fault *experiments.Fault, f *document.Fields) {
+	n := f.Get("repair")
+	discipline := n.Get("discipline")
+	switch {
+	case !fault.Target.Each || fault.Hits != nil:
+		d.Report(n, "repairs can queue only if each target fails by itself", "use a target such as each(db) or each-site(), without `hits`")
+	case fault.Every != nil || fault.Together > 0 || fault.Availability > 0:
+		d.Report(n, "a queue of repairs excludes `every`, `together` and `availability`", "say how long a target works with `life`")
+	case discipline != nil && discipline.Text == "serial" && fault.Repairers > 1:
+		d.Errorf(discipline, "serial repair has only one repairer")
+	}
 }
 
 // word returns the name under which the author has written a key of a fault.

@@ -20,6 +20,22 @@ func Group(into Grouped, shorthand string) Value {
 	}
 }
 
+// OrGroup is a plain value, or else a map of parameters in which shorthand names that value. Unlike
+// that of a Group, the plain value stays as it is written when the defaults are written out.
+func OrGroup(plain Value, into Grouped, shorthand string) Value {
+	v := plain
+	v.Says += ", or a map"
+	v.Inner, v.Shorthand, v.dry = into.Params(), shorthand, nil
+	v.read = func(r *Reader, n *document.Node, path string) {
+		if n.Kind == document.Map {
+			r.ReadMap(n, into.Params(), path)
+		} else {
+			plain.read(r, n, path)
+		}
+	}
+	return v
+}
+
 // pointer is a struct of parameters by its address.
 type pointer[T any] interface {
 	*T

@@ -67,6 +67,8 @@ func (s *Stage) findRisks() error {
 			return refuse("the fault %q lasts for more than 10 years, which is too long for a trial", f.Name)
 		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
 			return refuse("the repairs of fault %q wait for each other or for spares, which nines year cannot model; nines run computes P(loss) for it", f.Name)
+		case f.Repairers > 0:
+			return refuse("the repairs of fault %q wait for each other, which nines year cannot model. Simulate the whole year: use nines run, with measure: {to: 1y} and a reduced load", f.Name)
 		case f.Target.Rolling && f.Stagger == 0:
 			return refuse("the fault %q rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
 		case f.Follows == "":

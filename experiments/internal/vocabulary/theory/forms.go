@@ -30,7 +30,8 @@ func (s subject) isCrashAvailability() bool {
 
 // failsAndRepairs tells whether the measure is of a whole run in which the fault alternates with its repair.
 func (s subject) failsAndRepairs() bool {
-	alternates := s.fault.Life != nil && s.fault.Mend != nil && s.fault.Target.Sites == nil && s.fault.Hits == nil
+	independent := s.fault.Target.Sites == nil && s.fault.Hits == nil && s.fault.Repairers == 0
+	alternates := s.fault.Life != nil && s.fault.Mend != nil && independent
 	return s.Args["when"] == "" && alternates
 }
 
