@@ -40,10 +40,7 @@ func (t Table) Rows(r io.Reader, label string) (rows []Row, remarks []string, er
 // the rows apart; by default they get their first cell. A row without a value is left out with a
 // warning, or is an error if label is "", because the later rows would then move up.
 func (t Table) Series(r io.Reader, label string) (s Series, err error) {
-	q := table.Query{File: t.File, Column: t.Column, Label: label, Decimal: t.Decimal, Series: true}
-	for _, f := range t.Where {
-		q.Where = append(q.Where, table.Filter(f))
-	}
+	q := table.Query{File: t.File, Column: t.Column, Label: label, Decimal: t.Decimal, Where: t.filters(), Series: true}
 	per := 0.0
 	result, err := table.Read(r, q, func(v table.Value) error {
 		if len(s.Rows) == seriesRowsMax {
@@ -78,4 +75,24 @@ func (t Table) Series(r io.Reader, label string) (s Series, err error) {
 	}
 	s.Per = time.Duration(Saturate(per))
 	return s, nil
+}
+
+// Sheet says which heading a caller of [Table.Cells] looks for, and receives the columns and the rows.
+type Sheet = table.Sheet
+
+// Column is a column of a Sheet: its heading, its unit, and how its numbers are written.
+type Column = table.Column
+
+// Cells reads whole rows, for a caller that needs several columns. Of the Table it uses File, Where and
+// Decimal. The warnings are those remarks that doubt what the file means; neither names the file.
+func (t Table) Cells(r io.Reader, s Sheet) (remarks, warnings []string, err error) {
+	result, err := table.Cells(r, table.Query{File: t.File, Decimal: t.Decimal, Where: t.filters()}, s)
+	return result.Remarks, result.Warnings, err
+}
+
+func (t Table) filters() (all []table.Filter) {
+	for _, f := range t.Where {
+		all = append(all, table.Filter(f))
+	}
+	return all
 }

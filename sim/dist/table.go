@@ -25,10 +25,7 @@ func (t *sample) read(r io.Reader, take func(bin) error) error {
 	q := table.Query{
 		File: t.File, Column: t.Column, Unit: t.Unit, Failed: t.Failed,
 		Decimal: t.Decimal, Timed: t.reading.timed || t.Failed != "", Lenient: t.reading.lenient,
-		Weighting: t.weighting, Weights: t.weights,
-	}
-	for _, f := range t.Where {
-		q.Where = append(q.Where, table.Filter(f))
+		Weighting: t.weighting, Weights: t.weights, Where: t.filters(),
 	}
 	total := int64(0)
 	result, err := table.Read(r, q, func(v table.Value) error {

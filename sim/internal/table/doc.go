@@ -10,6 +10,8 @@
 // Rows with counts or percentiles are held until the end, and become values with weights.
 // The reports of some tools, such as wrk2, are read line by line and join at the numbers.
 //
+// Cells takes the same steps up to the rows, for a caller that needs several columns.
+//
 // The layout is not guessed from statistics. The caller names columns, and the
 // heading is the row that has them. Cells are split by encoding/csv (RFC 4180).
 //

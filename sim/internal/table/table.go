@@ -111,20 +111,9 @@ func (t *reader) begin(r io.Reader) error {
 	if t.Unit != "" && unitOf(t.Unit) == 0 {
 		return fmt.Errorf("%s: %q is not a unit of time: write s, ms, us, h or d", t.File, t.Unit)
 	}
-	if t.Decimal != "" && t.Decimal != "." && t.Decimal != "," {
-		return fmt.Errorf(`%s: %q is not a decimal mark: write %s or %s`, t.File, t.Decimal, t.decimalOption("."), t.decimalOption(","))
-	}
-	expected := t.names()
-	for _, f := range t.Where {
-		expected = append(expected, f.Values...)
-	}
-	lines, err := newLines(r, expected)
+	lines, s, err := t.start(r, t.names())
 	if err != nil {
-		return fmt.Errorf("%s: %w", t.File, err)
-	}
-	s, err := readStart(lines, t.Decimal)
-	if err != nil {
-		return fmt.Errorf("%s: %w", t.File, err)
+		return err
 	}
 	if r := t.reportOf(s); r != nil {
 		return t.readReport(r, s, lines)
@@ -150,6 +139,26 @@ func (t *reader) begin(r io.Reader) error {
 		cells = append(cells, "") // each row ends with a separator
 	}
 	return t.bind(cells, len(cells))
+}
+
+// start reads the first lines of a file whose heading has some words.
+func (t *reader) start(r io.Reader, headings []string) (*lines, *start, error) {
+	if t.Decimal != "" && t.Decimal != "." && t.Decimal != "," {
+		return nil, nil, fmt.Errorf(`%s: %q is not a decimal mark: write %s or %s`, t.File, t.Decimal, t.decimalOption("."), t.decimalOption(","))
+	}
+	expected := slices.Clone(headings)
+	for _, f := range t.Where {
+		expected = append(expected, f.Values...)
+	}
+	lines, err := newLines(r, expected)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", t.File, err)
+	}
+	s, err := readStart(lines, t.Decimal)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", t.File, err)
+	}
+	return lines, s, nil
 }
 
 // open passes over what stands above the table.
@@ -210,14 +219,27 @@ func (t *reader) end() error {
 			return err
 		}
 	}
+	t.noticeEncodings()
+	t.noticeSum()
+	t.noticeShapes()
+	t.noticeComments()
+	return t.checkValues()
+}
+
+func (t *reader) noticeEncodings() {
 	if mixed := t.records.lines.stream.Warning; mixed != "" {
 		t.warn("%s", mixed)
 	}
-	t.noticeSum()
-	t.noticeShapes()
+}
+
+func (t *reader) noticeComments() {
 	if t.records.comments.n > 0 {
 		t.remark("ignored as comments: %v; if a row begins with #, put its first cell in quotes", t.records.comments)
 	}
+}
+
+// checkValues says why a table has given no value, if it has none.
+func (t *reader) checkValues() error {
 	told := strings.Join(append([]string{""}, t.Remarks...), "; ")
 	switch top := (place{1, 1}); {
 	case t.Values > 0:

@@ -6,6 +6,7 @@
 //
 // A rate holds from its time to the next one, and the table repeats for ever.
 // A Source makes a Recording of the rows of a file. Of a large file only its Summary is stored.
+// A Calendar reads the same dates for other tables.
 //
 // # Recordings
 //

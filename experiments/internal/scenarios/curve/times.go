@@ -236,6 +236,13 @@ var (
 	dated      = regexp.MustCompile(`^(.*?\d[日.]?)(?:(?:,? |T)(\d\d?:.*?))? ?(?:UTC|GMT)?(Z|[-+]\d\d(?::?\d\d)?)?(?: UTC)?$`)
 )
 
+// The layouts of dates with a year: those that can be read in one way, and those whose order differs between countries.
+var (
+	inYear     = []string{"2006-1-2", "2006/1/2", "2006.1.2", "2006年1月2日", "2.1.2006", "2.1.06", "2 Jan 2006", "2-Jan-2006", "2-Jan-06", "2/Jan/2006", "Jan 2, 2006", "2 January 2006", "January 2, 2006"}
+	monthFirst = []string{"1/2/2006", "1/2/06", "1-2-2006"}
+	dayFirst   = []string{"2/1/2006", "2/1/06", "2-1-2006"}
+)
+
 // forms returns the ways in which the times of some rows may be written.
 func forms(rows []dist.Row, unit time.Duration) []form {
 	if _, _, ok := digits(rows[0].Label); ok {
@@ -251,7 +258,6 @@ func forms(rows []dist.Row, unit time.Duration) []form {
 		read := date(layouts...)
 		return form{func(text string) (at, clock time.Duration, ok bool) { return read(year + text) }, days * day}
 	}
-	inYear := []string{"2006-1-2", "2006/1/2", "2006.1.2", "2006年1月2日", "2.1.2006", "2.1.06", "2 Jan 2006", "2-Jan-2006", "2-Jan-06", "2/Jan/2006", "Jan 2, 2006", "2 January 2006", "January 2, 2006"}
 	timeOfDay := func(text string) (at, clock time.Duration, ok bool) {
 		at, ok = Clock(text)
 		return at, at, ok
@@ -262,7 +268,7 @@ func forms(rows []dist.Row, unit time.Duration) []form {
 	}
 	return []form{
 		{read: timeOfDay, cycle: day}, {read: length}, {read: counted(unit)},
-		{read: date(inYear...)}, {read: date("1/2/2006", "1/2/06", "1-2-2006")}, {read: date("2/1/2006", "2/1/06", "2-1-2006")},
+		{read: date(inYear...)}, {read: date(monthFirst...)}, {read: date(dayFirst...)},
 		yearless("2006 1-2", "2006 1/2", "2006 1月2日", "2006 Jan 2"), yearless("2006 2-1", "2006 2/1", "2006 2.1."),
 	}
 }
@@ -307,17 +313,22 @@ func Clock(text string) (at time.Duration, ok bool) {
 func counted(unit time.Duration) func(string) (at, clock time.Duration, ok bool) {
 	return func(text string) (at, clock time.Duration, ok bool) {
 		x, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-		of := unit
-		for u := time.Second; u > 0 && of == 0; u /= 1000 {
-			if seconds := x * u.Seconds(); seconds > 5e8 && seconds < 5e9 {
-				of = u
-			}
-		}
+		of := cmp.Or(unit, UnixUnit(x))
 		ns := float64(x * float64(of))
 		// Milliseconds are exact even in a Unix time, and fractions of days are not.
 		at = time.Duration(dist.Saturate(math.Round(ns/1e6))) * time.Millisecond
 		return at, at % day, err == nil && of > 0 && number.MatchString(text) && ns < 9e18
 	}
+}
+
+// UnixUnit returns the unit in which a number is a Unix time between 1985 and 2128, or 0.
+func UnixUnit(x float64) time.Duration {
+	for unit := time.Second; unit > 0; unit /= 1000 {
+		if seconds := x * unit.Seconds(); seconds > 5e8 && seconds < 5e9 {
+			return unit
+		}
+	}
+	return 0
 }
 
 // date reads a date in one of some layouts, with a time of day and a zone if it has them.

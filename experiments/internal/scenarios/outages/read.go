@@ -1,44 +1,181 @@
 package outages
 
 import (
-	"cmp"
-	"encoding/csv"
+	"errors"
 	"fmt"
 	"io"
+	"math"
 	"slices"
-	"time"
+	"strings"
+	"unicode"
+
+	"nines/experiments/internal/scenarios/curve"
+	"nines/sim/dist"
+	"nines/sim/words"
 )
 
-// Read reads a log whose first columns are the machine, and the seconds at which it went down and up.
-func Read(r io.Reader, o Options) (*Log, error) {
-	rows, err := csv.NewReader(r).ReadAll()
-	if err != nil || len(rows) < 2 || len(rows[0]) < 3 {
-		return nil, fmt.Errorf("%s: expected a heading, and rows of machine, down and up", o.File)
+const (
+	// RowsMax is how many outages a file may have.
+	RowsMax = 4_000_000
+
+	nameBytesMax = 256
+)
+
+// row is an outage as it is written.
+type row struct {
+	down, end reading // end is its up or its duration
+	line      int32
+	machine   int32 // its index in reader.machines
+	open      bool
+}
+
+// lineError is an error that is found after its line was read. Line 0 is none.
+type lineError struct {
+	line int
+	text string
+}
+
+func (e lineError) Error() string { return e.text }
+
+// reader is a log as it is being read.
+type reader struct {
+	Options
+	layout
+	notation
+	times, lengths scale
+
+	rows     []row
+	machines []string
+	index    map[string]int32 // of each name in machines
+	log      Log
+}
+
+// Read reads a log. Errors begin with the file and, if they have one, with the line.
+func Read(file io.Reader, o Options) (*Log, error) {
+	r := &reader{Options: o, notation: notation{order: o.Dates}, index: make(map[string]int32)}
+	r.times = scale{notation: &r.notation, hasUnit: o.Unit != 0}
+	r.lengths = scale{notation: &r.notation, isLength: true}
+	table := dist.Table{File: o.File, Where: o.Where, Decimal: o.Decimal}
+	remarks, warnings, err := table.Cells(file, dist.Sheet{
+		Words:     append([]string{o.Machine, o.Down, o.Up, o.Duration}, chineseWords...),
+		IsHeading: r.isHeading, Bind: r.bind, Take: r.take,
+	})
+	if err != nil {
+		return nil, err
 	}
-	l, index := new(Log), map[string]int32{}
-	for i, row := range rows[1:] {
-		if _, known := index[row[0]]; !known {
-			index[row[0]], l.Machines = int32(len(l.Machines)), append(l.Machines, row[0])
-		}
-		down, errDown := time.ParseDuration(row[1] + "s")
-		up, errUp := time.ParseDuration(cmp.Or(row[2], row[1]) + "s")
-		if errDown != nil || errUp != nil || up < down || o.Fleet > 0 && int64(len(index)) > o.Fleet {
-			return nil, fmt.Errorf("%s:%d: this is no outage of the fleet", o.File, i+2)
-		}
-		l.Outages, l.Length = append(l.Outages, Outage{down, up, index[row[0]], row[2] == ""}), max(l.Length, up)
+	for _, remark := range remarks {
+		r.tell(remark, slices.Contains(warnings, remark))
 	}
-	slices.SortFunc(l.Outages, func(a, b Outage) int { return cmp.Or(cmp.Compare(a.Down, b.Down), cmp.Compare(a.Machine, b.Machine)) })
-	all, latest := l.Outages, map[int32]int{}
-	l.Outages = nil
-	for _, next := range all {
-		if next.Open {
-			next.Up = l.Length
-		}
-		if i, known := latest[next.Machine]; known && next.Down <= l.Outages[i].Up {
-			l.Outages[i].Up, l.Outages[i].Open = max(l.Outages[i].Up, next.Up), l.Outages[i].Open || next.Open
-			continue
-		}
-		latest[next.Machine], l.Outages = len(l.Outages), append(l.Outages, next)
+	err = r.finish()
+	if wrong, ok := errors.AsType[lineError](err); ok && wrong.line > 0 {
+		return nil, fmt.Errorf("%s:%d: %w", o.File, wrong.line, err)
+	} else if err != nil {
+		return nil, fmt.Errorf("%s: %w", o.File, err)
 	}
-	return l, nil
+	return new(r.log), nil // a copy, so that the rows can be freed
+}
+
+// tell adds a remark to the log, unless it is empty.
+func (r *reader) tell(text string, isWarning bool) {
+	if text == "" {
+		return
+	}
+	text = r.File + ": " + text
+	r.log.Remarks = words.Once(r.log.Remarks, text)
+	if isWarning {
+		r.log.Warnings = words.Once(r.log.Warnings, text)
+	}
+}
+
+func (r *reader) remark(format string, values ...any) { r.tell(fmt.Sprintf(format, values...), false) }
+func (r *reader) warn(format string, values ...any)   { r.tell(fmt.Sprintf(format, values...), true) }
+
+// isHeading tells whether a row names all columns. Any row has a "column 2", but in a heading it holds no time.
+func (r *reader) isHeading(columns []dist.Column) bool {
+	l, err := findLayout(columns, r.Options)
+	if err != nil || isHeadless(columns) {
+		return false
+	}
+	return l.down.Heading != "" && (!strings.ContainsFunc(l.down.Heading, unicode.IsDigit) || !strings.HasPrefix(r.Down, "column "))
+}
+
+func (r *reader) bind(columns []dist.Column) error {
+	l, err := findLayout(columns, r.Options)
+	if err != nil {
+		return err
+	}
+	if r.rows != nil && (l.up.index < 0) != (r.up.index < 0) {
+		return errors.New("one part of the file has the ends of outages, and another their lengths: write all rows in one way")
+	}
+	r.layout = l
+	r.tell(l.doubt, true)
+	return nil
+}
+
+// take reads a row.
+func (r *reader) take(line int, cells []string) (err error) {
+	if len(r.rows) == RowsMax || line > math.MaxInt32 {
+		return fmt.Errorf("a log may have at most %s outages: export a shorter period, or choose rows with `where`", words.Grouped(RowsMax))
+	}
+	next := row{line: int32(line)}
+	if next.machine, err = r.machineOf(cells[r.machine.index]); err != nil {
+		return err
+	}
+	down, end := r.down.text(cells), r.end().text(cells)
+	if down == "" {
+		return fmt.Errorf("the outage has no start under %v: fill it in, or remove the row", r.down)
+	}
+	if next.down, err = r.times.read(r.down, line, down); err != nil {
+		return err
+	}
+	if next.open = meansOpen(end); !next.open {
+		next.end, err = r.ends().read(r.end(), line, end)
+	}
+	r.rows = append(r.rows, next)
+	return err
+}
+
+// ends returns the scale of the column that says when an outage is over.
+func (r *reader) ends() *scale {
+	if r.up.index >= 0 {
+		return &r.times
+	}
+	return &r.lengths
+}
+
+// text returns the cell of a row, after its date if that has a column of its own.
+func (s source) text(cells []string) string {
+	text := cells[s.index]
+	if s.date < 0 {
+		return text
+	}
+	if _, isTimeOfDay := curve.Clock(text); isTimeOfDay || text == "" {
+		return strings.TrimSpace(cells[s.date] + " " + text)
+	}
+	return text
+}
+
+// openWords are what people and programs write for an end that has not come.
+var openWords = strings.Fields(`- -- – — ? null nil none na n/a #n/a nan nat \n inf ongoing open active unresolved still-down down never 无 未恢复 未修复 至今 进行中`)
+
+func meansOpen(cell string) bool {
+	if cell != "" && unicode.IsDigit(rune(cell[0])) { // most cells
+		return false
+	}
+	return cell == "" || slices.Contains(openWords, strings.ReplaceAll(strings.ToLower(cell), " ", "-"))
+}
+
+func (r *reader) machineOf(name string) (int32, error) {
+	if i, known := r.index[name]; known {
+		return i, nil
+	}
+	if name == "" {
+		return 0, fmt.Errorf("the outage has no machine under %v: fill it in, or remove the row", r.machine)
+	}
+	if len(name) > nameBytesMax {
+		return 0, fmt.Errorf("the name of a machine may have at most %d bytes: check that %v is the right column", nameBytesMax, r.machine)
+	}
+	name = strings.Clone(name) // or the whole row stays in memory
+	r.index[name], r.machines = int32(len(r.machines)), append(r.machines, name)
+	return r.index[name], nil
 }
