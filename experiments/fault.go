@@ -77,7 +77,7 @@ func (s *Schedule) First(draws *sim.Stream) float64 {
 
 // Periodic tells whether the fault comes back at constant intervals.
 func (s *Schedule) Periodic() bool {
-	return s.Every != nil && s.Every.String() == dist.Constant(time.Duration(dist.Saturate(s.Every.Mean()))).String()
+	return s.Every != nil && s.Every.String() == dist.FormatSpan(s.Every.Mean())
 }
 
 // related returns the parameters that tie an episode to others, and those that qualify a rate.
@@ -121,8 +121,8 @@ func (s *Schedule) Keys() []param.Param {
 	return append([]param.Param{
 		{Name: "at", Label: "%s start", Value: param.Duration((*time.Duration)(&s.At)), Doc: "when the fault occurs; with `life`: when the first time to failure starts counting; default with `every`: a random time"},
 		{Name: "for", Label: "%s length", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long the fault lasts; default: to the end of the run; 0s: the fault is disabled"},
-		{Name: "every", Label: "%s period", Value: param.Times(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
-		{Name: "life", Label: "MTTF", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
+		{Name: "every", Label: "%s period", Value: param.Lifetimes(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
+		{Name: "life", Label: "MTTF", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Lifetimes(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
 		{Name: "repair", Label: "repair time", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.OrGroup(param.Times(&s.Mend), repairKeys{s}, "time"), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
 		{Name: "until", Label: "last %s start", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "no new occurrence starts after this time"},
 	}, s.related()...)

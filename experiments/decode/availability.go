@@ -8,8 +8,12 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/sim/dist"
 )
+
+// lifeYearsMax is just below the longest mean that a distribution can have.
+const lifeYearsMax = 0.999e9
 
 // availability gives a fault the life with which its target is up for the share of the time that
 // n says. In the long run that share is life / (life + repair), whatever their distributions.
@@ -35,8 +39,10 @@ func (d *decoder) availability(fault *experiments.Fault, f *document.Fields, n *
 	case !ends || fault.Off(): // a wrong length has its own error
 	case life < 1 || math.IsInf(repair, 1):
 		d.Errorf(length, "with an availability, the mean time to repair must be above 0s and finite")
+	case life/axes.Year > lifeYearsMax:
+		d.Report(n, "with this availability, more than a billion years pass between outages", "give a shorter mttr, or fewer nines")
 	case life >= math.MaxInt64:
-		d.Report(n, "with this availability, more than 292 years pass between outages", "give a shorter mttr, or fewer nines")
+		fault.Life = dist.InUnit(dist.Exponential(math.Round(life/float64(time.Second))), time.Second)
 	default:
 		fault.Life = dist.Exponential(time.Duration(life))
 	}

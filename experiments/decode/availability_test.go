@@ -57,7 +57,7 @@ func TestAWrongAvailabilityGetsOneError(t *testing.T) {
 		"99.9, mttr: 1h":                   "write 99.9%",
 		"99.9%, repair: 0s":                "above 0s and finite",
 		`99.9%, repair: "pareto(1h, 0.5)"`: "above 0s and finite",
-		"99.999999999%, mttr: 1h":          "292 years",
+		"99.999999999%, mttr: 1y":          "a billion years",
 	} {
 		_, err := providerWith(reg, "{crash: each(psp), availability: "+keys+"}")
 		all, ok := errors.AsType[*document.Errors](err)

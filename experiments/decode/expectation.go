@@ -2,13 +2,14 @@ package decode
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/axes"
-	"nines/sim"
+	"nines/sim/dist"
 )
 
 // expectation reads one line of what must come out.
@@ -102,11 +103,12 @@ func parseQuantity(u experiments.Unit, text string) (float64, error) {
 		return years * axes.Year, nil
 	}
 	if u.Time() {
-		span, err := sim.ParseDuration(text)
-		if err != nil || span < 0 {
+		span, err := dist.ParseSpan(text)
+		isTooLong := span > math.MaxInt64 && u != experiments.Between
+		if err != nil || span < 0 || isTooLong {
 			return 0, fmt.Errorf("cannot be %.64q: write %v", text, u)
 		}
-		return float64(span), nil
+		return span, nil
 	}
 	number, percent := strings.CutSuffix(text, "%")
 	if percent {

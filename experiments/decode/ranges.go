@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
@@ -44,10 +43,10 @@ type span struct {
 
 func parseSpan(low, high string) (span, error) {
 	s := span{ends: [2]string{low, high}}
-	a, errLow := sim.ParseDuration(low)
-	b, errHigh := sim.ParseDuration(high)
+	a, errLow := dist.ParseSpan(low)
+	b, errHigh := dist.ParseSpan(high)
 	if s.isTime = errLow == nil && errHigh == nil; s.isTime {
-		s.low, s.high = float64(a), float64(b)
+		s.low, s.high = a, b
 	} else {
 		s.unit = strings.TrimLeft(low, "+-.0123456789e")
 		number, same := strings.CutSuffix(high, s.unit)
@@ -79,7 +78,7 @@ func (s span) value(place float64) string {
 	unit := s.unit
 	if s.isTime {
 		if place == middle || v < 1e3 {
-			return sim.FormatDuration(time.Duration(dist.Saturate(v)))
+			return dist.FormatSpan(v)
 		}
 		for _, unit = range []string{"y", "d", "h", "m", "s", "ms", "us"} {
 			if one, _ := sim.ParseDuration("1" + unit); v >= float64(one) {

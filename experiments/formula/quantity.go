@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/sim/dist"
 )
 
 // Quantity reads a number with or without a unit: 4, 70%, 20ms, 80/s, 64KiB or
@@ -24,5 +25,9 @@ func Quantity(text string) (value float64, ok bool) {
 			return value, true
 		}
 	}
-	return 0, false
+	span, err := dist.ParseSpan(text) // a mean life may be longer than any duration
+	if err != nil || span < 0 {
+		return 0, false
+	}
+	return span / float64(time.Second), true
 }

@@ -1,6 +1,7 @@
 package param
 
 import (
+	"errors"
 	"fmt"
 
 	"nines/experiments/document"
@@ -11,11 +12,26 @@ import (
 // Times reads a distribution of time, which may be negative, as clock offsets
 // are; nil where there is none.
 func (r *Reader) Times(n *document.Node) dist.Distribution {
-	return r.distribution(n, "a distribution of time such as exponential(20ms)", dist.Time, func(string, dist.Distribution) error { return nil })
+	return r.distribution(n, "a distribution of time such as exponential(20ms)", dist.Time, withinClock)
+}
+
+// withinClock refuses times that a run could not reach the end of.
+func withinClock(_ string, value dist.Distribution) error {
+	if !dist.FitsClock(value) {
+		return errors.New("only the time to a failure may exceed 292 years")
+	}
+	return nil
 }
 
 // Delays reads a distribution of time that is not negative on the whole.
-func (r *Reader) Delays(n *document.Node) dist.Distribution {
+func (r *Reader) Delays(n *document.Node) dist.Distribution { return r.delays(n, withinClock) }
+
+// lifetimes is Delays for the time until something happens that may never happen in a run.
+func (r *Reader) lifetimes(n *document.Node) dist.Distribution {
+	return r.delays(n, func(string, dist.Distribution) error { return nil })
+}
+
+func (r *Reader) delays(n *document.Node, check func(string, dist.Distribution) error) dist.Distribution {
 	delays := *r
 	if r.Delay != nil {
 		delays.Distribution = r.Delay
@@ -24,7 +40,7 @@ func (r *Reader) Delays(n *document.Node) dist.Distribution {
 		if value.Mean() < 0 {
 			return fmt.Errorf("%s is negative: a delay must be 0s or more", text)
 		}
-		return nil
+		return check(text, value)
 	})
 }
 

@@ -208,6 +208,12 @@ func Times(into *dist.Distribution) Value {
 	return scalar(into, "distribution of time", func(r *Reader, n *document.Node) dist.Distribution { return r.Delays(n) }, dist.Distribution.String)
 }
 
+// Lifetimes is Times for the time to a failure, which may exceed the 292 years of the clock. A
+// sample beyond them means never, so add it to a time only with sim.Time.Add.
+func Lifetimes(into *dist.Distribution) Value {
+	return scalar(into, "distribution of time", (*Reader).lifetimes, dist.Distribution.String)
+}
+
 // Numbers is a distribution of plain numbers.
 func Numbers(into *dist.Distribution) Value {
 	return scalar(into, "distribution of numbers", func(r *Reader, n *document.Node) dist.Distribution { return r.Numbers(n) }, dist.Distribution.String)

@@ -5,9 +5,6 @@ import (
 	"math"
 	"strconv"
 	"strings"
-	"time"
-
-	"nines/sim"
 )
 
 // Kind says what may stand for a parameter.
@@ -131,6 +128,12 @@ func (f *form) construct(dimension Dimension, values ...float64) (Distribution, 
 }
 
 func (p Parameter) check(dimension Dimension, value float64) error {
+	if p.Kind == Quantity && dimension == Time && value > limit { // a span may be longer than the clock
+		if value > spanMax {
+			return fmt.Errorf("%s must be at most a billion years", p.Name)
+		}
+		return nil
+	}
 	if !p.Range.holds(value) {
 		return fmt.Errorf("%s must be %s, not %s", p.Name, p.Range, p.format(dimension, value))
 	}
@@ -170,7 +173,7 @@ func (w *written) String() string {
 
 func (p Parameter) format(dimension Dimension, value float64) string {
 	if p.Kind == Quantity && dimension == Time {
-		return sim.FormatDuration(time.Duration(Saturate(value)))
+		return FormatSpan(value)
 	}
 	return formatNumber(value)
 }

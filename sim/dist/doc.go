@@ -56,6 +56,12 @@ each address has a stream of its own. Nothing allocates.
 Heavy tails do leave the range of an int64. Saturate is the only way from a
 sample to an integer; Duration, Delay and Index go through it.
 
+# Beyond the clock
+
+A time.Duration ends at 292 years, but a parameter may be longer, up to a
+billion years: exponential(6000000h). In Go, that is
+InUnit(Exponential(6e6), time.Hour). A sample beyond the clock means never.
+
 # Words
 
 	scale      the unit in which the values are measured: twice the scale,

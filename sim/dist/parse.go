@@ -9,7 +9,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"nines/sim"
 	"nines/sim/internal/table"
 	"nines/sim/words"
 )
@@ -332,8 +331,8 @@ func argumentValue(n *node, name string, meant Dimension) (float64, error) {
 // readValue reads a number or a duration. A 0 without a unit is Either.
 func readValue(text string) (float64, Dimension, error) {
 	if !isNumber(text) {
-		d, err := sim.ParseDuration(text)
-		return float64(d), Time, err
+		span, err := ParseSpan(text)
+		return span, Time, err
 	}
 	x, err := strconv.ParseFloat(text, 64)
 	switch {

@@ -94,7 +94,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"zipf(1e13, 1)":                           "column 6: n must be from 1 to 1099511627776, not 10000000000000",
 		"exponential(0s)":                         "column 13: mean must be above 0, not 0s",
 		"exponential(10mss)":                      `column 13: "10mss" is not a duration: "mss" is not a unit: use ns, us, ms, s, m, h, d (24 h) or y (365 d)`,
-		"exponential(300y)":                       "column 13: \"300y\" is not a duration: the longest possible duration is 292 years",
+		"exponential(2e9y)":                       "column 13: mean must be at most a billion years",
 		"exponential(1e99)":                       "column 13: 1e99 is out of range",
 		"exponential(1e999)":                      "column 13: 1e999 is out of range",
 		"exponential(1.2.3)":                      `column 13: "1.2.3" is not a number`,

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/faultkind"
@@ -200,7 +199,7 @@ func schedule(h *stripes.Hazard, f *experiments.Fault) error {
 	case h.Length.Mean() > float64(sim.Never):
 		return errors.New("`repair` has no finite mean")
 	}
-	h.Gap = time.Duration(dist.Saturate(gap.Mean()))
+	h.Gap = gap.Mean()
 	return nil
 }
 

@@ -112,7 +112,7 @@ func (o *options) Params() []param.Param {
 		{Name: "journal", Value: param.Bool(&o.journal), Default: "false", Idle: ofBytes, Doc: "write to a journal first, so that a crash leaves no write half done. Without a journal, a crash can tear blocks of several sectors, and parity may no longer match the data (the write hole)"},
 		{Name: "verify", Label: "sector checksums", Value: param.Bool(&o.verify), Default: "true", Idle: ofBytes,
 			Doc: "keep a checksum of every sector, to detect silent corruption; `false`: trust whatever a disk returns"},
-		{Name: "latent", Label: "time to a latent error", Value: param.Times(&o.latent),
+		{Name: "latent", Label: "time to a latent error", Value: param.Lifetimes(&o.latent),
 			Doc: "time until a disk develops a latent sector error (an unreadable sector that " +
 				"has not been detected), for `fidelity: counters` only; default: never"},
 		{Name: "unreadable", Label: "URE rate", Value: param.Number(&o.unreadable, 0, 1e-9), Idle: param.Unless(func() bool { return o.Level != raid.Level0 }, "level 0 has no redundancy to rebuild from"),

@@ -2,9 +2,11 @@ package rates
 
 import (
 	"cmp"
+	"math"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/axes"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 	"nines/sim/dist"
@@ -68,6 +70,9 @@ func Assumed(s *experiments.Scenario) (all []Assumption) {
 // rounded prints a time to within 1%, because a mean that was derived from other values has many digits.
 func rounded(nanoseconds float64) string {
 	const stepsLeast = 50
+	if years := nanoseconds / axes.Year; nanoseconds > float64(sim.Never) {
+		return dist.FormatSpan(math.Round(years) * axes.Year)
+	}
 	exact := time.Duration(dist.Saturate(nanoseconds))
 	if exact%time.Hour == 0 { // whole years are no whole days
 		return sim.FormatDuration(exact)

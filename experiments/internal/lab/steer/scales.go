@@ -12,7 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/yamledit"
-	"nines/sim"
+	"nines/sim/dist"
 )
 
 // Scales do not follow the current value, or they would move away under the slider. Where there are
@@ -52,8 +52,8 @@ func size(value string) float64 {
 	if x, err := strconv.ParseFloat(strings.TrimSuffix(number, "%"), 64); err == nil {
 		return x
 	}
-	if d, err := sim.ParseDuration(number); err == nil {
-		return float64(d)
+	if span, err := dist.ParseSpan(number); err == nil {
+		return span
 	}
 	var r document.Reader
 	if x := r.Rate(document.NewText(number)); r.Err() == nil {

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/sim/dist"
 )
 
 // Dimension is what the values of an axis measure.
@@ -77,7 +78,7 @@ var quantities = []struct {
 	read      func(*document.Reader, *document.Node) float64
 }{
 	{Time, func(r *document.Reader, n *document.Node) float64 {
-		return float64(r.DurationIn(n, math.MinInt64, math.MaxInt64))
+		return document.Read(r, n, "a duration", dist.ParseSpan)
 	}},
 	{Share, (*document.Reader).Percent},
 	{Rate, (*document.Reader).Rate},

@@ -14,7 +14,7 @@ func Example() {
 	const day = 24 * time.Hour
 	f := stripes.Fleet{Options: hdfs.Default(), Racks: []int{10, 10}, Disks: 1, DiskSpeed: 100e6, CardSpeed: 1250e6, To: 365 * day}
 	f.Files = 100
-	reboot := stripes.Hazard{Harm: stripes.Silences, Gap: 30 * day, Length: dist.Exponential(4 * time.Hour)}
+	reboot := stripes.Hazard{Harm: stripes.Silences, Gap: float64(30 * day), Length: dist.Exponential(4 * time.Hour)}
 	for dataNode := range 20 {
 		reboot.Units = append(reboot.Units, []int{dataNode})
 	}

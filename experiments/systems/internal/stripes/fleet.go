@@ -33,7 +33,7 @@ type Hazard struct {
 	// drawn anew each time. There is then one unit, with the DataNodes of the pool.
 	Picks, Pool int64
 
-	Gap time.Duration // the mean time before it strikes a unit
+	Gap float64 // the mean time before it strikes a unit, in nanoseconds; it may exceed the clock
 	// Overlaps tells that the next gap begins with a strike. Otherwise it begins with the repair.
 	Overlaps bool
 	Length   dist.Distribution
@@ -92,7 +92,7 @@ func newModel(f *Fleet) *model {
 }
 
 func (m *model) prepare(h Hazard) hazard {
-	z := hazard{Hazard: h, rate: 1 / h.Gap.Seconds(), unitOf: slices.Repeat([]int32{spared}, m.machines)}
+	z := hazard{Hazard: h, rate: 1 / seconds(h.Gap), unitOf: slices.Repeat([]int32{spared}, m.machines)}
 	targeted := 0
 	for unit, members := range h.Units {
 		targeted += len(members)

@@ -19,7 +19,7 @@ func sixMachines(disks int64, hazards ...Hazard) *model {
 }
 
 func hazardOf(harm Harm, hours time.Duration, units ...[]int) Hazard {
-	return Hazard{Harm: harm, Units: units, Gap: hours * time.Hour, Length: dist.Constant(time.Hour)}
+	return Hazard{Harm: harm, Units: units, Gap: float64(hours * time.Hour), Length: dist.Constant(time.Hour)}
 }
 
 // downSets has the chance of each set of DataNodes to be down, by its bits.
