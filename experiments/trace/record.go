@@ -131,7 +131,7 @@ func episode(p *experiments.Episode, f *experiments.Fault) Fault {
 	}
 	fault := Fault{Name: p.Fault, Kind: f.Kind.Name, Text: f.String(), From: p.From, To: p.To, Effect: p.Effect(), recorded: f.Kind}
 	fault.selector, fault.wears, fault.holdsOne = f.Target.String(), p.As == nil, f.Kind.OneMessage
-	fault.takesTurns = f.Kind.Groups && (f.Target.Each || f.Target.Rolling)
+	fault.takesTurns = f.Kind.Groups && (f.Target.Each || f.Target.Rolling || f.Hits != nil)
 	fault.params = make(map[string]string)
 	for _, e := range param.Print(f.Harm.Params()) {
 		fault.params[e.Key.Text] = e.Value.Text

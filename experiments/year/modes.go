@@ -33,6 +33,8 @@ func culpritOf(l *estimate.Line) culprit {
 	}
 	ofOneRisk := l.First != nil && (l.Alone() || l.First == l.Second && !l.Many)
 	switch {
+	case l.StrikesSeveral():
+		c.part, c.atOnce = l.Shared()
 	case l.Class != nil && l.Class.Hits.Size > 1:
 		c.part, c.atOnce = l.Class.Hits, l.Class.Hits.Size
 	case l.Class != nil && l.Class.Hits.Size == 1:
@@ -66,6 +68,7 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 		Sole: lines[0].Class != nil && lines[0].Class.Sole,
 		Pods: string(c.pods.Extent), Deployment: c.pods.Deployment, SinglePoints: singlePoints(lines),
 	}
+	m.Cause.Twice = m.Cause.Twice || lines[0].StrikesSeveral()
 	var seconds, tried, failing float64 // of a year
 	for _, l := range lines {
 		own := float64(l.Often.PerYear * l.Often.Length)
@@ -126,8 +129,12 @@ func nameModes(all []Mode) {
 		case m.Site != "":
 			m.Name += ": site " + m.Site
 		case count[m.RiskName] == 1, m.System == "" && m.Pods != "":
+		case m.System == "" && m.AtOnce > 0:
+			m.Name += fmt.Sprintf(": %d at once", m.AtOnce)
 		case m.System == "":
 			m.Name += ": the rest"
+		case m.AtOnce == 1:
+			m.Name += ": 1 of " + m.Part() + " and others"
 		case m.AtOnce > 0:
 			m.Name += fmt.Sprintf(": %d of %s", m.AtOnce, m.Part())
 		case m.Rank != "":

@@ -104,7 +104,7 @@ type Risk struct {
 type Cause struct {
 	Fault string `json:"fault"`
 	With  string `json:"with,omitempty"`  // another fault that meets or follows it
-	Twice bool   `json:"twice,omitempty"` // it hits two targets at once, by chance or by a common cause
+	Twice bool   `json:"twice,omitempty"` // it hits two targets at once, by chance or by a common cause; in a Mode of a shock, two or more
 }
 
 // Mode is the part of a risk that hits one class of machines, or a whole Risk that has no such parts.
@@ -119,7 +119,7 @@ type Mode struct {
 	Rank     string `json:"rank,omitempty"`     // "leader" or "follower"
 	Machines int    `json:"machines,omitempty"` // that have the role, among the targets of the risk
 	Sole     bool   `json:"sole,omitempty"`     // no other machine of the system has the role
-	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do
+	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do; a shock may strike other parts too
 
 	Site string `json:"site,omitempty"` // that a fault with each-site() hits as a whole
 

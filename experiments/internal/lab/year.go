@@ -95,7 +95,7 @@ func schedules(file *experiments.File, variant *experiments.Scenario) (all []Yea
 		f := &p.Scenario.Faults[0]
 		length, ends := f.Length()
 		recurs := f.Every != nil && f.Until == 0 && ends && length < f.Every.Mean() && f.Every.Mean() < float64(sim.Never)
-		movesOn := f.Target.Each || f.Target.Rolling || slices.ContainsFunc(f.Target.Groups, experiments.Selector.Draws)
+		movesOn := f.Target.Each || f.Target.Rolling || f.Hits != nil || slices.ContainsFunc(f.Target.Groups, experiments.Selector.Draws)
 		isOtherAxis := func(s experiments.Setting) bool {
 			return s.Path != "faults."+f.Name+".every" && s.Path != "faults."+f.Name+".for"
 		}

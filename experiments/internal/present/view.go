@@ -56,7 +56,7 @@ func (v yearView) cause(m year.Mode) string {
 	switch {
 	case answer.IsFaultFree(m):
 		return v.say("fault-free operation")
-	case m.System == "" && m.Site == "":
+	case v.machinesHit(m) == "":
 		return v.say(`the fault "{1}"`, risk)
 	}
 	return v.say(`the fault "{1}" on {2}`, risk, v.target(m))
@@ -83,13 +83,17 @@ func (v yearView) target(m year.Mode) string {
 }
 
 // machinesHit describes the machines of a failure mode by role, such as the leader of "db". It returns ""
-// unless they belong to one system, or are a site of each-site().
+// unless they belong to one system, are a site of each-site(), or are counted by a shock.
 func (v yearView) machinesHit(m year.Mode) string {
 	switch {
 	case m.Site != "":
 		return v.say("site {1}", v.quote(m.Site))
+	case m.System == "" && m.AtOnce > 0 && m.Name != m.RiskName: // sites or disks, of which a shock can strike any number
+		return v.say("{1} targets at once", words.Grouped(m.AtOnce))
 	case m.System == "":
 		return ""
+	case m.AtOnce == 1:
+		return v.say("a machine of {1} and others", v.part(m.Part()))
 	case slices.Contains(v.providers, m.System):
 		return v.say("the provider {1}", v.quote(m.System))
 	case m.AtOnce > 1:

@@ -90,9 +90,12 @@ func (v yearView) frequency(f experiments.Fault) (c layout.Cell) {
 	default:
 		c.Text = v.say("every {1}", v.meanTime(f.Every.Mean()))
 	}
-	if f.Together > 0 {
+	switch {
+	case f.Hits != nil:
+		c.Detail = v.say("hits each target with a probability of {1}", exactPercent(*f.Hits))
+	case f.Together > 0:
 		c.Detail = v.say("for each target; {1} of failures also hit a second target", exactPercent(f.Together))
-	} else if f.Target.Each {
+	case f.Target.Each:
 		c.Detail = v.say("for each target")
 	}
 	return c

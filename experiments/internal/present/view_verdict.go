@@ -251,7 +251,7 @@ func (v yearView) event(m year.Mode) string {
 	if !isCrash {
 		return ""
 	}
-	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each
+	hitsWholeSystem := m.System != "" && f.Target.Text == m.System && !f.Target.Each && f.Hits == nil
 	switch {
 	case siteOf(m, s) != "":
 		return v.say("an outage of site {1}", v.quote(siteOf(m, s)))
@@ -263,7 +263,7 @@ func (v yearView) event(m year.Mode) string {
 
 // siteOf returns the site or region that the fault of a failure mode hits as a whole, or "".
 func siteOf(m year.Mode, s *experiments.Scenario) string {
-	if f := s.Fault(m.Cause.Fault); f != nil && rates.IsPlace(s, f.Target.Text) {
+	if f := s.Fault(m.Cause.Fault); f != nil && f.Hits == nil && rates.IsPlace(s, f.Target.Text) {
 		return f.Target.Text
 	}
 	return m.Site

@@ -105,7 +105,7 @@ func (c *callers) orphansByTurn(f *experiments.Fault) (all []int64) {
 		case t.Components:
 		case t.Sites != nil:
 			most = c.orphansOf(f.Kind, experiments.Selector{Name: c.world.Scenario.SitesOf(*t.Sites)[turn]})
-		case (t.Each || t.Rolling) && t.Groups[0].Fixed():
+		case (t.Each || t.Rolling || f.Hits != nil) && t.Groups[0].Fixed():
 			most = c.mostOnOneHost(c.targets(f, turn))
 		default:
 			most = c.orphansOf(f.Kind, t.Groups[0])

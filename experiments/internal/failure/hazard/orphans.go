@@ -70,7 +70,7 @@ func (in Rates) chanceOfOrphans(room room) float64 {
 func (in Rates) orphansOfIncident(room room, r *modes.Risk) (bySource []int64, window float64) {
 	byTurn, bySource := room.orphans[r.Name], make([]int64, r.Sources)
 	for turn, orphans := range byTurn {
-		bySource[turn%len(bySource)] += orphans // one source makes all turns of a rolling fault
+		bySource[turn%len(bySource)] += orphans // one source makes all turns of a rolling fault, and may do so in a shock
 	}
 	window = room.Keepalive.Seconds() + float64(float64(r.Turns-1)*r.Stagger.Seconds())
 	var ofSecond, ofFollowers int64

@@ -42,7 +42,7 @@ func (t *Table) accelerate() float64 {
 		if all := float64(r.spans/float64(r.drawn)*(1+r.Growth)) + r.Memory; all > memoryMatters*busy {
 			busy = all
 		}
-		own := busy / (r.Gaps().Mean() / 1e9)
+		own := busy / (r.Gaps().Mean() / 1e9 / r.StrikeChance())
 		odds, random, factor = odds+float64(float64(r.Sources)*own), random+r.PerYear, min(factor, sourceOddsMax/own)
 	}
 	// The calendar must stay long enough for many strikes of each plan, and for many days.
@@ -59,6 +59,7 @@ func (src *source) schedule(in *Incident, factor float64) {
 	if r.Life != nil {
 		gap += in.Blows[0].For.Seconds()
 	}
+	gap += r.Spared(&src.draws)
 	if !r.accelerated {
 		src.next += gap
 		return
@@ -67,7 +68,7 @@ func (src *source) schedule(in *Incident, factor float64) {
 	busy := src.gone - in.From
 	kept := busy
 	switch {
-	case r.Memoryless && r.Life == nil: // each incident of a Poisson process is a source of its own
+	case r.IsPoisson(): // each incident of a Poisson process is a source of its own
 		busy, kept = in.gone-in.From, 0
 	case r.Memoryless && factor*r.Memory < r.Life.Mean()/1e9/briefMemory:
 		// A machine that fails again within the short memory of the system is like a second machine.
@@ -90,7 +91,7 @@ func (t *Table) likelihood(k Sort) float64 {
 	log := float64(-float64(k.size()-k.unaccelerated) * dist.Log(factor))
 	for _, r := range t.Risks { // by so much rarer it is that all sources are idle
 		more := float64((factor - 1) * r.busy / float64(max(1, r.due)) * r.PerYear / float64(r.Sources) / Year)
-		if !r.Memoryless || r.Life != nil {
+		if !r.IsPoisson() {
 			more = dist.Log(1 + more)
 		}
 		log += float64(float64(r.Sources) * more)

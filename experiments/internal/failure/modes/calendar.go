@@ -52,7 +52,8 @@ func (t *Table) openCalendar(factor float64) {
 		r.accelerated = c.factor > 1 && r.Random()
 		for turn := range r.Sources {
 			src := &source{risk: r, turn: turn, draws: t.key("year.calendar", r.Name).At(0, uint64(turn))}
-			if src.next = r.First(&src.draws) / 1e9; r.accelerated {
+			src.next = r.First(&src.draws)/1e9 + r.Spared(&src.draws)
+			if r.accelerated {
 				src.next /= c.factor
 			}
 			heap.Push(c, src)

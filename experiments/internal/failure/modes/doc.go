@@ -28,6 +28,7 @@
 //   - risk: a fault that has a rate.
 //   - source: one schedule of a risk. With each(), every target has its own.
 //   - incident: one strike of a risk, with the faults that it brings along.
+//   - shock: a risk with the key hits. Its incidents are divided into patterns; see shock.go.
 //   - meeting: an incident that begins before the system has forgotten others.
 //   - band: a range of lengths, or of the sizes of meetings.
 //   - class: the targets that have one role and rank in one system.

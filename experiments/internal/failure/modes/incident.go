@@ -38,10 +38,19 @@ type Drawer struct {
 	Paging   time.Duration                  // for so long after such a fault a page can still be open
 }
 
-// Draw returns an incident of a risk.
+// Draw returns an incident of the source of a risk that has some turn.
 func (d *Drawer) Draw(r *Risk, turn int64, at float64, draws *sim.Stream) Incident {
+	own := []experiments.Blow{r.Blow(turn, 0, draws)}
+	if s := r.shock; s != nil {
+		own = s.blows(s.drawPattern(draws), own[0], r.Turns, draws)
+	}
+	return d.complete(r, own, at, draws)
+}
+
+// complete returns the incident that begins with some blows of a risk.
+func (d *Drawer) complete(r *Risk, own []experiments.Blow, at float64, draws *sim.Stream) Incident {
 	in := Incident{Risk: r, From: at}
-	in.Blows = d.Scenario.Follow([]experiments.Blow{r.Blow(turn, 0, draws)}, r.Fault, turn, r.Turns, draws)
+	in.Blows = d.Scenario.Follow(own, r.Fault, own[0].Turn, r.Turns, draws)
 	for i, b := range in.Blows {
 		end := at + b.After.Seconds() + b.For.Seconds()
 		if chance, attended := d.Mistakes[b.Fault]; attended {
@@ -59,7 +68,29 @@ func (d *Drawer) Draw(r *Risk, turn int64, at float64, draws *sim.Stream) Incide
 
 // continues tells whether an earlier incident is in the same busy period of the same source.
 func (in Incident) continues(old Incident) bool {
-	return old.Risk == in.Risk && old.Blows[0].Turn == in.Blows[0].Turn && old.period == in.period
+	return in.sharesSource(old) && old.period == in.period
+}
+
+func (in Incident) sharesSource(other Incident) bool {
+	return other.Risk == in.Risk && (in.Risk.Sources == 1 || other.Blows[0].Turn == in.Blows[0].Turn)
+}
+
+// further returns how many targets the incident takes along with its first, by a common cause or a shock.
+func (in Incident) further() (count int) {
+	if in.Risk.shock == nil && !in.Common() {
+		return 0
+	}
+	for _, b := range in.Blows[1:] {
+		if b.Fault == in.Risk.Fault {
+			count++
+		}
+	}
+	return count
+}
+
+// isOneLength tells whether the incident is a single blow, or only those of a shock, which end together.
+func (in Incident) isOneLength() bool {
+	return len(in.Blows) == 1 || in.Risk.shock != nil && len(in.Blows) == 1+in.further()
 }
 
 // whole returns when the incident ends, or the first of two blows with a common cause.
@@ -70,7 +101,7 @@ func (in Incident) whole() float64 {
 	return in.To
 }
 
-// Common tells whether the incident takes a second target along.
+// Common tells whether the incident takes a second target along, by Schedule.Together.
 func (in Incident) Common() bool {
 	return len(in.Blows) > 1 && in.Risk.Together > 0 && in.Blows[1].Fault == in.Risk.Fault
 }
@@ -96,7 +127,7 @@ func (in Incident) along() (rarest *experiments.Fault) {
 func (in Incident) stores() (all uint64) {
 	for _, b := range in.Blows {
 		if b.Fault == in.Risk.Fault {
-			all |= in.Risk.Stores[b.Turn%in.Risk.Sources]
+			all |= in.Risk.Stores[b.Turn%in.Risk.Targets]
 		} else if !IsRescue(b.Fault) {
 			return math.MaxUint64
 		}
@@ -130,8 +161,7 @@ func (d Draft) Law() string {
 		for _, b := range in.Blows {
 			part += fmt.Sprintf(" %q %d %v", b.Fault.Name, b.Fault.For, b.Fault.Mend)
 		}
-		sameSource := func(old Incident) bool { return old.Risk == in.Risk && old.Blows[0].Turn == in.Blows[0].Turn }
-		if slices.ContainsFunc(d.Incidents[:i], sameSource) { // how soon it strikes again can depend on its rate
+		if slices.ContainsFunc(d.Incidents[:i], in.sharesSource) { // how soon it strikes again can depend on its rate
 			if part += " again"; !in.Risk.Memoryless {
 				part += in.Risk.Gaps().String()
 			}

@@ -82,10 +82,13 @@ func (m *Mode) byArithmetic(f *Frequency) {
 	share := m.count / float64(r.drawn)
 	f.PerYear = float64(r.PerYear * share * (1 - float64(r.skipped)/float64(max(1, r.due))))
 	f.RateError = float64(f.RateError * math.Sqrt(1-share))
+	if m.pattern != nil {
+		f.PerYear = f.PerYear * m.pattern.chance / r.shock.chance
+	}
 	if m.Class != nil && m.Class.Cases != nil {
 		f.PerYear = float64(f.PerYear * m.Class.Share())
 	} else if m.Class != nil {
-		f.PerYear = f.PerYear * float64(m.Class.Targets()) / float64(r.Sources)
+		f.PerYear = f.PerYear * float64(m.Class.Targets()) / float64(r.Targets)
 	}
 	if m.Along != nil || r.Mend == nil || r.repairs == 0 {
 		return
@@ -94,7 +97,7 @@ func (m *Mode) byArithmetic(f *Frequency) {
 	switch {
 	case r.LongTail && m.Band == r.longest: // draws from a long tail fall short of their mean
 		f.Length = max(f.Length/2, f.Length+lacking/m.count)
-	case !r.LongTail && len(m.example.Incidents[0].Blows) == 1:
+	case !r.LongTail && m.example.Incidents[0].isOneLength():
 		f.Length = float64(f.Length * (1 + lacking/r.repairs))
 		f.LengthError = float64(f.LengthError * math.Sqrt(max(0, 1-m.lengths/r.repairs)))
 	}
@@ -120,11 +123,31 @@ func (m *Mode) Ways() (targets, parts float64) {
 				hit[r]++
 			}
 		}
+		if m.Class == nil && r.shock != nil {
+			ofShock, ofParts := in.shockWays()
+			targets, parts = targets*ofShock, parts*ofParts
+		}
 	}
 	if risks := float64(len(m.table.Risks)); m.Many && m.repeats < m.size()+m.table.calendar.width-1 { // any risk may be among them
 		targets, parts = targets*risks*risks, parts*risks*risks
 	}
 	return max(1, targets), parts
+}
+
+// shockWays is Ways for the blows of a shock. Within each part, they fall on any choice of its targets.
+func (in Incident) shockWays() (targets, parts float64) {
+	targets, parts = 1, 1
+	r, hit := in.Risk, make(map[Part]float64)
+	for _, b := range in.Blows[:1+in.further()] {
+		var part Part
+		if r.Parts != nil {
+			part = r.Parts[b.Turn]
+		}
+		machines, groups, classes := r.count(part, r.Parts != nil)
+		targets, parts = targets*min(groups, (machines-hit[part])/(hit[part]+1)), parts*classes
+		hit[part]++
+	}
+	return targets, min(parts, targets)
 }
 
 // count counts the targets of a risk, their groups and their parts: all, or only those of one part.
@@ -159,7 +182,7 @@ func (m *Mode) Remote() bool {
 
 // Regular tells whether each year has about the same number of its incidents.
 func (m *Mode) Regular() bool {
-	return m.Alone() && m.Along == nil && m.First.Periodic() && m.First.longest == 0
+	return m.Alone() && m.Along == nil && m.pattern == nil && m.First.Periodic() && m.First.longest == 0
 }
 
 // Replication returns the number of the world of its trial n.

@@ -23,10 +23,10 @@ func tableOf(faults string) *Table {
 	for i := range o.Scenario.Faults {
 		if f := &o.Scenario.Faults[i]; faultrate.Has(*f) {
 			r := NewRisk(f, 1)
-			if f.Target.Each || f.Target.Rolling {
+			if f.Target.Each || f.Target.Rolling || f.Hits != nil {
 				r = NewRisk(f, 5)
 			}
-			r.Memory, r.Stores, r.Classes = 20, make([]uint64, r.Sources), []*Class{{Groups: [][]int64{[]int64{0, 1, 2, 3, 4}[:r.Sources]}}}
+			r.Memory, r.Stores, r.Classes = 20, make([]uint64, r.Targets), []*Class{{Groups: [][]int64{[]int64{0, 1, 2, 3, 4}[:r.Targets]}}}
 			o.Risks = append(o.Risks, r)
 		}
 	}

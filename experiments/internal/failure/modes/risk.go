@@ -13,15 +13,16 @@ type Risk struct {
 	*experiments.Fault
 	Turns   int64   // targets that it hits one by one
 	Sources int64   // schedules: one, or one for each target
-	PerYear float64 // of all sources
+	Targets int64   // that an incident can be aimed at: the Turns of each() or of a shock, or else 1
+	PerYear float64 // incidents of all sources
 
-	Classes []*Class // divide the sources
+	Classes []*Class // divide the Targets
 	Divided []*Class // the same, divided further by where the pods are; nil without shared nodes
-	Parts   []Part   // by source; nil if all have one role in one system
-	Stores  []uint64 // by source: a bit for each system with a state of its own that it may hit
+	Parts   []Part   // by target; nil if all have one role in one system; see SetParts
+	Stores  []uint64 // by target: a bit for each system with a state of its own that it may hit
 	Choices float64  // about how many sets of targets a strike can draw; 0 if it draws none
 
-	Machines []Machine // by source; nil unless the risk hits each machine in turn, or one fixed host
+	Machines []Machine // by target; nil unless the risk hits each machine in turn, or one fixed host
 
 	Load float64 // the most that its incidents meet on average, by the mean load
 
@@ -31,6 +32,8 @@ type Risk struct {
 
 	Memoryless bool // the time to its next strike is exponential
 	LongTail   bool // rare repairs are so long that draws do not show their mean
+
+	shock *shock // nil unless the fault has Hits
 
 	tally
 }
@@ -54,10 +57,16 @@ const longTailFrom = 10
 
 // NewRisk returns that of a fault with so many targets. The caller describes these.
 func NewRisk(f *experiments.Fault, turns int64) *Risk {
-	r := &Risk{Fault: f, Turns: turns, Sources: 1, Load: 1}
+	r := &Risk{Fault: f, Turns: turns, Sources: 1, Targets: 1, Load: 1}
 	r.companions = make(map[*experiments.Fault]bool)
 	if f.Target.Each {
 		r.Sources = turns
+	}
+	if r.AimsAtEach() {
+		r.Targets = turns
+	}
+	if f.Hits != nil {
+		r.shock = newShock(*f.Hits, turns, nil, Part{})
 	}
 	r.LongTail = f.Mend != nil && dist.Deviation(f.Mend) > longTailFrom*f.Mend.Mean()
 	r.Memoryless = dist.IsExponential(r.Gaps())
@@ -68,7 +77,21 @@ func NewRisk(f *experiments.Fault, turns int64) *Risk {
 		cycle = f.Every.Mean()
 	}
 	r.PerYear = float64(r.Sources) * Year / (cycle / 1e9)
+	if r.shock != nil {
+		r.PerYear *= r.shock.chance
+	}
 	return r
+}
+
+// AimsAtEach tells whether a blow of the risk hits just one of its machines, disks or sites, and any may come first.
+func (r *Risk) AimsAtEach() bool { return r.Target.Each || r.Hits != nil }
+
+// SetParts sets Parts, by which a shock divides its incidents. Classes must be known.
+func (r *Risk) SetParts(parts []Part) {
+	r.Parts = parts
+	if r.shock != nil {
+		r.shock = newShock(*r.Hits, r.Turns, parts, r.Classes[0].Part)
+	}
 }
 
 // Planned tells whether the risk strikes at fixed hours.
@@ -105,7 +128,7 @@ type Part struct {
 	Size         int
 }
 
-// Machine is the target of one source of a risk.
+// Machine is one target of a risk.
 type Machine struct {
 	Name      string
 	HostsSole bool // it runs the only process that has some role in another system

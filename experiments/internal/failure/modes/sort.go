@@ -13,10 +13,11 @@ import (
 type Sort struct {
 	First, Second *Risk              // Second is nil if First is alone; of many, see Table.rarest
 	Along         *experiments.Fault // see Incident.along; nil in a meeting
-	commons       int                // incidents with a common cause, up to countedMax
+	commons       int                // targets that common causes and shocks have taken along, up to countedMax
 	followers     string             // the unlikely faults that followed, sorted
 	part          Part               // of the targets of a risk, if it has had several blows
-	inPart        int                // so many, up to countedMax
+	inPart        int                // so many, up to countedMax; of a shock alone, these two name its pattern
+	pattern       *pattern           // of a shock that is alone
 	Many          bool               // three or more incidents meet
 	Band          int                // of the length, or of the size if many meet; the result adds the bands up
 	repeats       int                // of many incidents, so many are of Second, up to countedMax
@@ -69,7 +70,7 @@ func (k Sort) size() int {
 }
 
 // Repeats tells whether all its strikes hit the same targets, so that they can only follow each other.
-func (r *Risk) Repeats() bool { return r.Sources == 1 && r.Choices <= 1 }
+func (r *Risk) Repeats() bool { return r.Targets == 1 && r.Choices <= 1 }
 
 func (k Sort) String() string {
 	if !k.Many && k.Second != nil && k.Second == k.First && k.First.Repeats() {
@@ -107,9 +108,7 @@ const likely = 0.25
 func (k Sort) with(all []Incident) Sort {
 	var followers []string
 	for _, in := range all {
-		if in.Common() {
-			k.commons = min(k.commons+1, countedMax)
-		}
+		k.commons = min(k.commons+in.further(), countedMax)
 		for _, b := range in.Blows[1:] {
 			if f := b.Fault; f.Chance != nil && *f.Chance < likely && !IsRescue(f) {
 				followers = append(followers, f.Name)
@@ -124,6 +123,18 @@ func (k Sort) with(all []Incident) Sort {
 	k.part, k.inPart = sharedPart(all)
 	return k
 }
+
+// ofPattern returns the sort of one incident of a shock. All that the pattern leaves to chance is left out.
+func (k Sort) ofPattern(p *pattern) Sort {
+	k.pattern, k.commons = p, min(p.count, 1)
+	if p.count > 0 {
+		k.part, k.inPart = k.First.shock.parts[p.part].Part, p.count
+	}
+	return k
+}
+
+// StrikesSeveral tells whether it is one incident of a shock, with two or more targets.
+func (k Sort) StrikesSeveral() bool { return k.pattern != nil && k.pattern.count > 0 }
 
 // sharedPart returns the smallest part that some incidents hit more than once, and how often. A
 // part with more than half of the targets does not count, because that is the usual case.

@@ -53,7 +53,11 @@ func (t *Table) Extend(incidents int64) {
 	}
 	t.layOut(incidents)
 	for _, r := range t.Risks {
-		t.drawAlone(r, incidents/int64(len(t.Risks)))
+		count := incidents / int64(len(t.Risks))
+		if r.shock != nil {
+			count /= int64(len(r.shock.patterns))
+		}
+		t.drawAlone(r, count)
 	}
 	t.trim()
 }
@@ -87,8 +91,7 @@ func (t *Table) stratum(k Sort) *stratum {
 	return s
 }
 
-// drawAlone draws incidents of a risk for its own modes. What comes along by chance has a mode of
-// its own, because it is rare and costly.
+// drawAlone draws incidents of a risk for its own modes. Each counts for all patterns of a shock.
 func (t *Table) drawAlone(r *Risk, count int64) {
 	const plannedStrikes = 1000 // go through the hours of the day, and keep the times exact
 	key := t.key("year.alone", r.Name)
@@ -100,24 +103,50 @@ func (t *Table) drawAlone(r *Risk, count int64) {
 		if isPlanned {
 			at = float64(r.At)/1e9 + float64(float64(r.drawn%plannedStrikes)*r.Every.Mean()/1e9)
 		}
-		in := t.Draw(r, r.drawn%r.Sources, at, &draws)
+		var in Incident
+		if r.shock == nil {
+			in = t.Draw(r, r.drawn%r.Sources, at, &draws)
+			t.file(in, nil)
+		} else {
+			in = t.drawPatterns(r, at, &draws)
+		}
 		r.repairs, r.spans = r.repairs+in.Blows[0].For.Seconds(), r.spans+(in.To-at)
-		for _, b := range in.Blows[1:] {
-			r.companions[b.Fault] = true
-		}
-		if in.Errs != nil {
-			r.companions[Mistake] = true
-		}
-		which, length := Sort{First: r, Along: in.along()}.with([]Incident{in}), in.To-at
-		if i := slices.IndexFunc(in.Blows[1:], func(b experiments.Blow) bool { return b.Fault == which.Along }); i >= 0 {
-			b := in.Blows[1+i]
-			length = max(0, min(in.Blows[0].For-b.After, b.For).Seconds())
-		} else if which.Along == nil {
-			which.Band = t.band(r, in.Blows[0].For.Seconds())
-			r.longest = max(r.longest, which.Band)
-		}
-		t.stratum(which).offer([]Incident{in}, length, in.To-at)
 	}
+}
+
+// drawPatterns files an incident of each pattern of a shock, and returns the last. They share one repair
+// time, so that the tally of the risk holds for each pattern.
+func (t *Table) drawPatterns(r *Risk, at float64, draws *sim.Stream) (in Incident) {
+	first := r.Blow(0, 0, draws)
+	for _, p := range r.shock.patterns {
+		in = t.complete(r, r.shock.blows(p, first, r.Turns, draws), at, draws)
+		t.file(in, p)
+	}
+	return in
+}
+
+// file counts an incident that is alone, and has a pattern if it is of a shock. What comes along by
+// chance has a mode of its own, because it is rare and costly.
+func (t *Table) file(in Incident, p *pattern) {
+	r := in.Risk
+	for _, b := range in.Blows[1:] {
+		r.companions[b.Fault] = true
+	}
+	if in.Errs != nil {
+		r.companions[Mistake] = true
+	}
+	which, length := Sort{First: r, Along: in.along()}.with([]Incident{in}), in.To-in.From
+	if p != nil {
+		which = which.ofPattern(p)
+	}
+	if i := slices.IndexFunc(in.Blows[1:], func(b experiments.Blow) bool { return b.Fault == which.Along }); i >= 0 {
+		b := in.Blows[1+i]
+		length = max(0, min(in.Blows[0].For-b.After, b.For).Seconds())
+	} else if which.Along == nil {
+		which.Band = t.band(r, in.Blows[0].For.Seconds())
+		r.longest = max(r.longest, which.Band)
+	}
+	t.stratum(which).offer([]Incident{in}, length, in.To-in.From)
 }
 
 // Each band of lengths has a mode, so that rare long repairs get their trials. Bands are narrow

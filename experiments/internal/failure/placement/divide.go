@@ -73,15 +73,15 @@ type division struct {
 	chances []float64 // by layout
 }
 
-// reach returns the sets of nodes that an incident of one source may hit.
-func (d *division) reach(source int64) (sets [][]int) {
+// reach returns the sets of nodes that an incident may hit that is aimed at one target.
+func (d *division) reach(target int64) (sets [][]int) {
 	add := func(nodes ...int) {
 		if nodes != nil && !slices.ContainsFunc(sets, func(known []int) bool { return slices.Equal(known, nodes) }) {
 			sets = append(sets, nodes)
 		}
 	}
 	for turn := range d.risk.Turns {
-		if turn != source && d.risk.Target.Each {
+		if turn != target && d.risk.AimsAtEach() {
 			continue
 		}
 		for _, h := range d.hits[aim{d.risk.Name, turn}] {
@@ -178,10 +178,10 @@ func (d *division) divide(c *modes.Class) (classes []*modes.Class) {
 // partOf narrows a class down to some incidents.
 func (d *division) partOf(c modes.Class, groups [][]int64, incidents []incident) *modes.Class {
 	urns, shares := make([]urn[modes.Case], len(groups)), make([]float64, len(d.layouts))
-	sources := float64(d.risk.Sources)
+	targets := float64(d.risk.Targets)
 	for _, in := range incidents {
-		urns[in.group].add(modes.Case{Turn: in.turn, Layout: d.layouts[in.layout]}, d.chances[in.layout]/sources)
-		shares[in.layout] += 1 / sources
+		urns[in.group].add(modes.Case{Turn: in.turn, Layout: d.layouts[in.layout]}, d.chances[in.layout]/targets)
+		shares[in.layout] += 1 / targets
 	}
 	c.Groups = nil
 	for group, cases := range urns {

@@ -81,7 +81,7 @@ func (c *Cluster) Replay(drawer *modes.Drawer, risks []*modes.Risk, seed uint64)
 	for _, risk := range risks {
 		for turn := range risk.Sources {
 			if c.touches(risk.Name, turn) || risk.Sources == 1 || risk.Together > 0 || c.isFollowed(drawer.Scenario, risk) {
-				r.after(risk.First(&h.draws)/1e9, func() { r.strike(risk, turn, 0) })
+				r.after(risk.First(&h.draws)/1e9+risk.Spared(&h.draws), func() { r.strike(risk, turn, 0) })
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func (r *replay) strike(risk *modes.Risk, turn int64, previous int) {
 	} else if risk.Periodic() && risk.Unphased && batch != previous { // plans fall on each other in all ways
 		gap = float64(gap * (0.5 + h.draws.Float64()))
 	}
-	r.after(gap, func() { r.strike(risk, turn, batch) })
+	r.after(gap+risk.Spared(&h.draws), func() { r.strike(risk, turn, batch) })
 	if risk.If == experiments.Calm && r.present == unsettled {
 		return
 	}

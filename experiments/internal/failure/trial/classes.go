@@ -69,11 +69,11 @@ func describeMachines(w *experiments.World, machines []*nodes.Node) (all []modes
 
 // describe fills in what a risk hits, in a world whose leaders are elected.
 func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
-	r.Classes, r.Stores = s.classesOf(r, w), make([]uint64, r.Sources)
-	for turn := range r.Sources {
+	r.Classes, r.Stores = s.classesOf(r, w), make([]uint64, r.Targets)
+	for turn := range r.Targets {
 		r.Stores[turn] = storesAmong(w, reach(w, r, turn))
 	}
-	parts := make([]modes.Part, r.Sources)
+	parts := make([]modes.Part, r.Targets)
 	for _, c := range r.Classes {
 		var reached []nodes.ID
 		for _, turn := range slices.Concat(c.Groups...) {
@@ -88,9 +88,10 @@ func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
 			c.Groups[i], c.Groups[j] = c.Groups[j], c.Groups[i]
 		}
 	}
-	if slices.ContainsFunc(parts, func(p modes.Part) bool { return p != parts[0] }) {
-		r.Parts = parts
+	if !slices.ContainsFunc(parts, func(p modes.Part) bool { return p != parts[0] }) {
+		parts = nil
 	}
+	r.SetParts(parts)
 	if slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws) {
 		r.Choices = float64(max(1, len(reach(w, r, 0))))
 		if g := r.Target.Groups[0]; r.Target.Components {
@@ -109,18 +110,18 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 	}
 	var machines []*nodes.Node
 	each := &modes.Class{Leads: slices.ContainsFunc(r.Target.Groups, namesLeader)}
-	for turn := range r.Sources {
+	for turn := range r.Targets {
 		each.Groups = append(each.Groups, []int64{turn})
 		hit := victims(w, r, turn)
-		if one := r.Target.Each || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
+		if one := r.AimsAtEach() || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
 			if n := w.Cluster.Node(hit[0]); s.staged.System(judge.SystemOf(n)) != nil && !slices.Contains(machines, n) {
 				machines = append(machines, n)
 			}
 		}
 	}
 	switch {
-	case int64(len(machines)) != r.Sources:
-	case r.Target.Each:
+	case int64(len(machines)) != r.Targets:
+	case r.AimsAtEach():
 		r.Machines = describeMachines(w, machines)
 		return Classes(w, machines)
 	case len(w.System(judge.SystemOf(machines[0])).Members()) == 1:
@@ -144,7 +145,7 @@ func siteClasses(sites []string) (all []*modes.Class) {
 // nameTarget notes the machines of one system that a risk always hits together, if it does.
 func (s *Stage) nameTarget(c *modes.Class, r *modes.Risk, w *experiments.World) {
 	ofMachines := !r.Kind.Groups && !r.Kind.Path && !r.Kind.Moves && !r.Target.Components
-	varies := r.Sources > 1 || r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws)
+	varies := r.Targets > 1 || r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, experiments.Selector.Draws)
 	if !ofMachines || varies || slices.ContainsFunc(r.Target.Groups, s.isPlace) {
 		return
 	}
@@ -162,7 +163,7 @@ func (s *Stage) nameTarget(c *modes.Class, r *modes.Risk, w *experiments.World) 
 
 func namesLeader(g experiments.Selector) bool { return strings.HasSuffix(g.Name, ".leader") }
 
-// reach returns the processes that the incidents of one source of a risk may hit.
+// reach returns the processes that a blow of a risk may hit at some turn.
 func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 	var widen func([]experiments.Selector)
 	widen = func(selectors []experiments.Selector) {
@@ -187,10 +188,18 @@ func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 	return all
 }
 
-// victims is reach, except that a network fault with each() has only the machine whose turn it is.
+// reachOfSource returns the processes that the incidents of one source may hit. That of a shock has all its targets.
+func reachOfSource(w *experiments.World, r *modes.Risk, source int64) (all []nodes.ID) {
+	for turn := source; turn < r.Targets; turn += r.Sources {
+		all = append(all, reach(w, r, turn)...)
+	}
+	return all
+}
+
+// victims is reach, except that a network fault with each() or hits has only the machine whose turn it is.
 // It reaches the other side too, but that does not tell its sources apart.
 func victims(w *experiments.World, r *modes.Risk, turn int64) []nodes.ID {
-	if r.Kind.Groups && r.Target.Each {
+	if r.Kind.Groups && r.AimsAtEach() {
 		return w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)[r.Target.Side]
 	}
 	return reach(w, r, turn)

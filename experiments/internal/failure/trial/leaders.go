@@ -69,7 +69,7 @@ func (s *Stage) findLeaderRisks(w *experiments.World) {
 			continue
 		}
 		for turn := range r.Sources {
-			if !r.Kind.Downs || s.hasCandidate(reach(w, r, turn)) {
+			if !r.Kind.Downs || s.hasCandidate(reachOfSource(w, r, turn)) {
 				s.leaderRisks = append(s.leaderRisks, leaderRisk{i, turn})
 			}
 		}
@@ -118,7 +118,7 @@ func (s *Stage) sitesDiffer() bool {
 func (s *Stage) treatsAlike(w *experiments.World, r *modes.Risk) bool {
 	var reached []nodes.ID
 	for turn := range r.Sources {
-		reached = append(reached, reach(w, r, turn)...)
+		reached = append(reached, reachOfSource(w, r, turn)...)
 	}
 	follows := func(f experiments.Fault) bool { return f.Follows == r.Name && !modes.IsRescue(&f) }
 	switch {
@@ -142,7 +142,7 @@ func (s *Stage) treatsAlike(w *experiments.World, r *modes.Risk) bool {
 
 // placements returns those under which a risk may do other harm to some processes.
 func (s *Stage) placements(r *modes.Risk, reached []nodes.ID) (all []modes.Placement) {
-	bySite := s.distant || s.lopsided || r.Kind.Groups || r.Kind.Path || r.Target.Each
+	bySite := s.distant || s.lopsided || r.Kind.Groups || r.Kind.Path || r.AimsAtEach()
 	switch uneven := slices.Contains(s.uneven, r.Name); {
 	case s.leaderRisks == nil || !s.hasCandidate(reached) || !uneven && !s.distant:
 	case bySite && len(s.leaderSites) > 1:

@@ -48,7 +48,7 @@ func (s *Stage) findRisks() error {
 		counts := s.counts(f)
 		repaired, detailed := f.Harm.(experiments.Repaired)
 		switch {
-		case f.Off():
+		case f.Off() || faultrate.SparesAll(*f):
 		case !counts && f.IsAlways(s.Scenario.Window) && f.Kind.Gradual && f.Kind.Downs:
 			return refuse("the fault %q never ends, and its impact comes too late for a trial to observe. You can approximate it by another model, "+
 				"which keeps the restarts but not the gradual harm before them: {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
@@ -113,7 +113,10 @@ func (s *Stage) isPlace(one experiments.Selector) bool { return rates.IsPlace(s.
 
 // checkRisks refuses rates that a calendar cannot hold, and says what is only roughly known.
 func (s *Stage) checkRisks() error {
-	const overlapMax = 100 // strikes of one schedule
+	const (
+		overlapMax      = 100  // strikes of one schedule
+		strikeChanceMin = 1e-3 // of a shock whose harmless occurrences must all be drawn
+	)
 	for _, r := range s.Risks {
 		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
 			return refuse("the fault %q occurs more than %d times before its first occurrence is over; make it shorter or rarer", r.Name, overlapMax)
@@ -132,6 +135,9 @@ func (s *Stage) checkRisks() error {
 		}
 		if !(r.PerYear > 0 && r.PerYear < math.Inf(1)) {
 			return refuse("the fault %q has no rate: it targets no machine, or the mean time between its occurrences is zero or infinite", r.Name)
+		}
+		if r.StrikeChance() < strikeChanceMin && !r.IsPoisson() {
+			return refuse("fewer than one in 1,000 occurrences of the fault %q strike anything; schedule it with every: exponential(...)", r.Name)
 		}
 	}
 	return nil

@@ -98,7 +98,8 @@ func (s *Stage) Adopt(other *Stage) {
 	s.remark(other.surveyed...)
 	for i, r := range s.Risks {
 		same := other.Risks[i]
-		r.Classes, r.Parts, r.Stores, r.Choices = same.Classes, same.Parts, same.Stores, same.Choices
+		r.Classes, r.Stores, r.Choices = same.Classes, same.Stores, same.Choices
+		r.SetParts(same.Parts)
 	}
 	s.completeRisks()
 }

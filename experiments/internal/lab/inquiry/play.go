@@ -62,7 +62,7 @@ const (
 )
 
 // schedule has the keys of a fault that say when it strikes.
-var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "stagger", "follows", "wait", "chance", "if", "availability", "assumed"}
+var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "hits", "stagger", "follows", "wait", "chance", "if", "availability", "assumed"}
 
 // playRisk plays the failure mode of a name. A row that sums several has none.
 func (a *asking) playRisk(all []year.Mode, name string) *Play {
@@ -89,7 +89,7 @@ func (a *asking) strike(mode *year.Mode) *Play {
 			for _, key := range schedule {
 				once = yamledit.With(once, []string{key}, nil)
 			}
-			if f.Target.Each || f.Target.Rolling {
+			if f.Target.Each || f.Target.Rolling || f.Hits != nil {
 				once = yamledit.With(once, []string{f.Kind.Name}, a.target(f, mode))
 			}
 			once = yamledit.With(once, []string{"at"}, document.NewText(sim.FormatDuration(riskAt)))
@@ -105,7 +105,7 @@ func (a *asking) strike(mode *year.Mode) *Play {
 	return play
 }
 
-// target returns what stands for each(), each-site() or rolling() when a fault strikes once.
+// target returns what stands for each(), each-site(), rolling() or the target of a shock when a fault strikes once.
 func (a *asking) target(f experiments.Fault, mode *year.Mode) *document.Node {
 	var chosen string
 	if f.Target.Sites != nil {
@@ -128,7 +128,7 @@ func (a *asking) sites(f *experiments.Fault, mode *year.Mode) string {
 	all := a.scenario.SitesOf(*f.Target.Sites)
 	switch {
 	case mode.Cause.Twice:
-		return strings.Join(all[:min(2, len(all))], "+")
+		return strings.Join(all[:min(max(2, mode.AtOnce), len(all))], "+")
 	case mode.Site != "" && f.Name == mode.Cause.Fault:
 		return mode.Site
 	}
