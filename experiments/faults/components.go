@@ -1,6 +1,8 @@
 package faults
 
 import (
+	"slices"
+
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
@@ -38,13 +40,42 @@ func (f *failure) Repair() *experiments.Repair {
 
 func (f *failure) Break(w *experiments.World, components []experiments.Component) experiments.Strike {
 	var restore []func()
-	for _, c := range components {
-		restore = append(restore, w.Assembly(c.System).Fail(c.Number))
+	isShock := w.Episodes[len(w.Episodes)-1].As.Hits != nil // the last episode is the one that begins
+	for rest := components; len(rest) > 0; {
+		first := rest[0]
+		assembly, isBatched := w.Assembly(first.System).(batched)
+		if !isShock || !isBatched {
+			restore, rest = append(restore, w.Assembly(first.System).Fail(first.Number)), rest[1:]
+			continue
+		}
+		var numbers []int64
+		numbers, rest = takeSystem(rest, first.System)
+		restore = append(restore, assembly.FailTogether(numbers))
 	}
 	return experiments.Strike{
 		End:    func() { callAll(restore) },
 		Effect: func() string { return "took " + listed(components) + " out" },
 	}
+}
+
+// batched is an experiments.Assembly to which it matters that a shock is one blow. An array that is
+// renewed after a loss would otherwise have its new disks struck by the rest of it.
+type batched interface {
+	// FailTogether is Fail for components in ascending order.
+	FailTogether(numbers []int64) (restore func())
+}
+
+// takeSystem returns the numbers of one system's components in ascending order, and the other components.
+func takeSystem(components []experiments.Component, system string) (numbers []int64, rest []experiments.Component) {
+	for _, c := range components {
+		if c.System == system {
+			numbers = append(numbers, c.Number)
+		} else {
+			rest = append(rest, c)
+		}
+	}
+	slices.Sort(numbers)
+	return numbers, rest
 }
 
 // listed names some components, as many as a line holds.

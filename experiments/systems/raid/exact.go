@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/nodes/storage/durability"
-	"nines/sim/dist"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
@@ -15,9 +13,17 @@ import (
 // Exact returns the chance that an array loses data, and the mean time between
 // losses, as far as they can be computed.
 func (o *options) Exact(s *experiments.Scenario, p *experiments.Placed) (forms []experiments.Closed) {
-	c, exact := o.chain(s, p)
-	if !exact {
+	why, err := o.causes(s, p.Name)
+	if err != nil {
 		return nil
+	}
+	c, err := o.chain(why)
+	if err != nil {
+		return nil
+	}
+	source := "exact solution of the birth–death chain (Patterson, Gibson and Katz 1988), " + c.discipline.String() + " repair"
+	if c.shocks != nil {
+		source = "exact solution of the Markov chain with binomial shocks"
 	}
 	for _, m := range s.Measures {
 		if m.Args["event"] != loss.Name || m.Args["when"] != "" || !slices.Equal(s.Tellers(loss.Name, m.Args["system"]), []string{p.Name}) {
@@ -26,7 +32,7 @@ func (o *options) Exact(s *experiments.Scenario, p *experiments.Placed) (forms [
 		if expected, ok := c.measure(m.Measure.Name, float64(s.Window.Length())); ok {
 			forms = append(forms, experiments.Closed{
 				Measure: m.Text, Expected: expected, Tolerance: agreement * expected, Origin: "closed-form",
-				Source: "exact solution of the birth–death chain (Patterson, Gibson and Katz 1988), " + c.discipline.String() + " repair",
+				Source: source,
 			})
 		}
 	}
@@ -36,46 +42,6 @@ func (o *options) Exact(s *experiments.Scenario, p *experiments.Placed) (forms [
 // agreement is the share of an expected loss rate within which a simulation
 // must lie to agree with it: to see a tenth, 400 losses are needed.
 const agreement = 0.1
-
-// chain is the birth–death chain over the number of missing disks of a group.
-type chain struct {
-	disks, tolerates int64
-	mttf, mttr       float64 // ns
-	unreadable       float64 // the chance of a read error when no redundancy is left
-	discipline       durability.Discipline
-	groups           int64 // of an array
-	arrays           int64
-	renewed          bool // an array that has lost data begins anew
-}
-
-// chain returns the chain of an array in its scenario. It is exact if
-//
-//   - the disks of this array fail by themselves, and nothing else goes wrong
-//   - lives and repairs are exponential
-//   - a repair waits for no spare, no rebuild and no other group
-//   - no group shares a disk with another one, and no error is latent
-//   - only the number of missing disks matters, which rules out local groups
-func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain, exact bool) {
-	wear, err := o.wear(s, p)
-	if err != nil || wear.Mend == nil || !dist.IsExponential(wear.Life) || !dist.IsExponential(wear.Mend) {
-		return c, false
-	}
-	if o.LocalGroups > 0 {
-		return c, false
-	}
-	l, repair := o.layout(), wear.Harm.(experiments.Repaired).Repair()
-	groups := l.Groups()
-	c = chain{
-		disks: int64(len(groups[0])), tolerates: l.Tolerates(), mttf: wear.Life.Mean(), mttr: wear.Mend.Mean(),
-		groups: int64(len(groups)), arrays: o.arrays, renewed: o.renew,
-	}
-	c.unreadable = dist.ChanceOf(float64(float64(c.disks-c.tolerates) * dist.HazardOf(o.unreadableDisk())))
-	if repair.Serial {
-		c.discipline = durability.Serial
-	}
-	waits := repair.Delivery != nil || c.discipline == durability.Serial && c.groups > 1
-	return c, !waits && c.disks*c.groups == l.Disks && o.latent == nil
-}
 
 // measure returns P(loss) or mtbf(loss) of all arrays in a mission. Where an
 // array of several groups is renewed, a loss of one makes the others new as well:
@@ -96,7 +62,7 @@ func (c chain) measure(name string, mission float64) (value float64, ok bool) {
 // is not renewed, the probability that there is one.
 func (c chain) expected(mission float64, renewed bool) float64 {
 	q := c.generator(mission, renewed)
-	last := int(c.tolerates) + 1
+	last := len(c.states)
 	states := last + 1 // among which the chain moves
 	if renewed {
 		states = last
@@ -151,43 +117,4 @@ func normalise(m *mat.Dense, states int) {
 		}
 		floats.Scale(1/sum, row)
 	}
-}
-
-// generator returns the rates of the chain, in a mission. State i is i missing
-// disks. What follows a loss is an array of new disks, if renewed, or nothing;
-// the last column counts losses.
-func (c chain) generator(mission float64, renewed bool) *mat.Dense {
-	n := int(c.tolerates) + 2
-	q := mat.NewDense(n, n, nil)
-	add := func(from, to int, rate float64) {
-		q.Set(from, to, q.At(from, to)+float64(rate*mission))
-		q.Set(from, from, q.At(from, from)-float64(rate*mission))
-	}
-	for i := range n - 1 {
-		failing := float64(c.disks-int64(i)) / c.mttf
-		if i > 0 {
-			add(i, i-1, c.repairing(int64(i)))
-		}
-		losing := 0.0
-		switch i {
-		case n - 2:
-			losing = failing
-		case n - 3:
-			losing = float64(failing * c.unreadable)
-		}
-		add(i, i+1, failing-losing)
-		add(i, n-1, losing)
-		if renewed {
-			q.Set(i, 0, q.At(i, 0)+float64(losing*mission))
-		}
-	}
-	return q
-}
-
-// repairing returns the rate at which one of so many missing disks comes back.
-func (c chain) repairing(missing int64) float64 {
-	if c.discipline == durability.Serial {
-		missing = 1
-	}
-	return float64(missing) / c.mttr
 }

@@ -34,6 +34,7 @@ type diskHistory struct {
 	draws   uint64              // entity of its draws
 
 	fillTime time.Duration // of a new disk, if the fault has no repair time
+	recurs   bool          // see causes.recur
 
 	source  uint32 // of the causes of failures and repairs
 	count   uint64
@@ -70,6 +71,8 @@ func newHistory(w *experiments.World, name string, o *options) *diskHistory {
 	}
 	h.options = o.mission(w.Scenario)
 	h.options.Observe = h.tell
+	why, _ := o.causes(w.Scenario, name) // whether losses can be computed does not matter here
+	h.recurs = why.recur()
 	h.fillTime = 1 // an array of bytes gets its disk at once, and fills it itself
 	if o.counters {
 		h.fillTime = o.fillTime()
@@ -137,13 +140,12 @@ func (h *diskHistory) Wear(life dist.Distribution, repair *experiments.Repair) (
 	}
 }
 
-// play begins the mission. An array that does not wear is not renewed: it has
-// been broken on purpose.
+// play begins the mission.
 func (h *diskHistory) play() {
 	if h.mission != nil {
 		return
 	}
-	h.options.Renew = h.options.Renew && h.options.Life != nil
+	h.options.Renew = h.options.Renew && (h.options.Life != nil || h.recurs)
 	h.mission = durability.New(h.options)
 	h.mission.Begin(func(purpose string) sim.Key { return h.world.Engine.Key(purpose, h.draws) })
 }
@@ -185,6 +187,27 @@ func (h *diskHistory) Fail(number int64) (restore func()) {
 		h.mission.Replace(h.now(), array, place)
 		h.noteRebuilds(array)
 		h.arm()
+	}
+}
+
+// FailTogether lets the disks of a shock fail at one instant.
+func (h *diskHistory) FailTogether(numbers []int64) (restore func()) {
+	h.play()
+	disks := make([]int64, len(numbers))
+	for i, number := range numbers {
+		disks[i] = number - 1
+	}
+	changed := func() {
+		for _, disk := range disks {
+			h.noteRebuilds(disk / h.layout.Disks)
+		}
+		h.arm()
+	}
+	batch := h.mission.Strike(h.now(), disks)
+	changed()
+	return func() {
+		h.mission.Relieve(h.now(), batch)
+		changed()
 	}
 }
 

@@ -124,7 +124,7 @@ func (o *options) Params() []param.Param {
 				"start of the next. With `fidelity: counters`, it is how long a latent sector error stays undetected; default: no scrub"},
 		{Name: "renew", Label: "renewal after data loss", Value: param.Bool(&o.renew), Default: "true", Idle: o.idleRenew,
 			Doc: "whether an array restarts with new disks after a data loss. This applies if a fault gives the disks a time to failure " +
-				"(`life`). The mean time between losses is then the mean time to data loss (MTTDL). With `false`, the array continues with its remaining " +
+				"(`life`), or has `hits` and repeats. The mean time between losses is then the mean time to data loss (MTTDL). With `false`, the array continues with its remaining " +
 				"disks. It always continues if it serves a workload, or if it has `fidelity: bytes` and lost data during a rebuild"},
 		{Name: "estimate", Label: "estimation method", Value: param.Choice(&o.estimate, "auto runs exact sampling", automatically, byRuns, exactly, bySampling), Default: "auto",
 			Idle: param.Unless(func() bool { return o.counters }, "fidelity is not counters"),

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/faultkind"
 	"nines/nodes/storage/durability"
 )
 
@@ -26,67 +25,60 @@ func (o *options) Rarity(s *experiments.Scenario, p *experiments.Placed, event s
 	if event != loss.Name || o.estimate == byRuns {
 		return nil, nil
 	}
-	wear, err := o.wear(s, p)
+	why, err := o.causes(s, p.Name)
 	if err != nil {
-		if o.estimate == automatically && wear == nil {
+		if o.estimate == automatically && why.isNone() {
 			err = nil // nothing is rare where disks fail only on purpose
 		}
 		return nil, err
 	}
 	r := &experiments.Rarity{Parts: o.arrays, Always: o.estimate != automatically}
-	c, exact := o.chain(s, p)
+	c, inexact := o.chain(why)
 	switch {
-	case exact && o.estimate != bySampling:
+	case inexact == nil && o.estimate != bySampling:
 		r.Parts *= c.groups
 		r.Exact = func() experiments.Odds { return c.odds(float64(s.Window.Length())) }
 		r.Counts = c.renewed && (c.groups == 1 || c.apart())
 		return r, nil
-	case o.estimate == exactly && o.LocalGroups > 0:
-		return nil, errors.New("the exact Markov chain only counts the failed disks, but with `groups` it matters which disks fail; set estimate: sampling")
 	case o.estimate == exactly:
-		return nil, errors.New("the exact Markov chain needs exponential lifetimes and repair times, no delivery time, no " +
-			"latent sector errors, and redundancy groups that share neither disks nor a serial repair; set estimate: sampling")
+		return nil, fmt.Errorf("%w; set estimate: sampling", inexact)
 	}
+	return o.sampling(s, why, r)
+}
+
+// sampling completes a rarity with importance sampling.
+func (o *options) sampling(s *experiments.Scenario, why causes, r *experiments.Rarity) (*experiments.Rarity, error) {
 	m := o.mission(s)
-	m.Length = s.Window.Length()
-	wearOut(&m, wear.Life, wear.Harm.(experiments.Repaired).Repair(), o.fillTime())
-	sampler := durability.NewSampler(m)
-	if sampler == nil {
+	m.Length, m.Renew = s.Window.Length(), o.renew && why.recur()
+	if why.wear != nil {
+		wearOut(&m, why.wear.Life, why.repair(), o.fillTime())
+		if strings.Contains(why.wear.Life.String(), "empirical(") {
+			r.Caveat = "disks fail only at the recorded ages, so several may fail at the same instant: with few recorded failures this overstates losses, so use lifetimes() instead"
+		}
+	}
+	sharesDisks := int64(len(slices.Concat(m.Shape.Groups...))) > o.Disks
+	r.Counts = m.Renew && !sharesDisks // where groups share a disk, one failure may be two losses
+	var sample func(seed, number uint64) durability.Sample
+	switch {
+	case why.shocks == nil:
+		if sampler := durability.NewSampler(m); sampler != nil {
+			sample = sampler.Sample
+		}
+	case sharesDisks:
+		return nil, errors.New("with `hits`, mirrors must not share disks: make `disks` a multiple of `copies`")
+	default:
+		if sampler := durability.NewShockSampler(m, why.shocks); sampler != nil {
+			sample, r.Parts = sampler.Sample, 1 // the arrays are not independent, so it samples them all
+		}
+	}
+	if sample == nil {
 		return nil, errors.New("importance sampling does not support this distribution")
 	}
-	if strings.Contains(wear.Life.String(), "empirical(") {
-		r.Caveat = "disks fail only at the recorded ages, so several may fail at the same instant: with few recorded failures this overstates losses, so use lifetimes() instead"
-	}
-	// Where groups share a disk, one failure may be two losses.
-	r.Counts = o.renew && int64(len(slices.Concat(m.Shape.Groups...))) == o.Disks
 	r.Sample = func(seed, number uint64) (experiments.Odds, int64) {
-		one := sampler.Sample(seed, number)
+		one := sample(seed, number)
 		return experiments.Odds{Chance: one.Chance, Count: one.Losses}, one.Work
 	}
 	return r, nil
-}
-
-// wear returns the fault that gives the disks their lifetimes, if there is one. The error
-// says why losses do not follow from it alone.
-func (o *options) wear(s *experiments.Scenario, p *experiments.Placed) (wear *experiments.Fault, err error) {
-	for i := range s.Faults {
-		switch f := &s.Faults[i]; {
-		case f.Kind.Traits.Disk == faultkind.DiskFailed && !hits(s, f.Target.Groups, p.Name):
-		case f.Kind.Traits.Disk == faultkind.DiskFailed && f.Target.Each && f.Life != nil && wear == nil:
-			wear = f
-		default:
-			err = fmt.Errorf("disk wear must be the only fault, but the scenario also has fault %q", f.Name)
-		}
-	}
-	switch {
-	case wear == nil:
-		err = errors.New("the disks have no lifetimes; add a fault such as {fail: each(disk), life: exponential(50y), repair: 1d}")
-	case !o.counters:
-		err = errors.New("this estimate needs fidelity: counters")
-	case s.Window.From != 0:
-		err = errors.New("the measurement window must begin at 0s")
-	}
-	return wear, err
 }
 
 // odds returns those of one group in a mission.

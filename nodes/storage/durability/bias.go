@@ -25,37 +25,54 @@ const nobody = math.MaxInt32
 // advance chooses the next event of the branch, and weighs the choice: a disk fails, or
 // all survive until the next repair or delivery.
 func (s *Sampler) advance() (next pending, fails bool) {
-	b := s.branch
-	next = pending{at: int64(b.options.Length), disk: nobody}
-	if len(b.events) > 0 {
-		next = b.events[0]
+	return s.advanceTo(s.branch.upcoming(), 1)
+}
+
+// upcoming returns the next event, or else the end of the mission.
+func (m *Mission) upcoming() pending {
+	m.forget()
+	if len(m.events) == 0 {
+		return pending{at: int64(m.options.Length), disk: nobody}
 	}
+	return m.events[0]
+}
+
+// advanceTo is advance for any next event. No failure before it gets a chance above most, unless that
+// is its real one, or nothing else is left to happen.
+func (s *Sampler) advanceTo(next pending, most float64) (_ pending, fails bool) {
+	b := s.branch
 	ahead, favour, needed := s.expose(next)
 	if ahead > max(0.7, needed/2) || favour == 0 {
 		return s.unbiased(next)
 	}
 	// Failure and repair swap their chances, so that one of each leaves the weight as it is.
 	actual := dist.ChanceOf(ahead)
-	given := max(actual, min(1-actual, 0.9))
+	given := max(actual, min(1-actual, 0.9, most))
 	switch {
 	case next.disk == nobody:
 		given = 1
 	case b.options.Delivery != nil: // the worst may come after the next event
-		given = max(actual, 0.6)
+		given = max(actual, min(0.6, most))
 	}
 	if s.stream.Float64() >= given {
 		s.weight *= s.survive(next) / (1 - given)
 		return next, false
 	}
 	disk := s.choose(favour)
-	e := s.exposed[disk]
 	if len(s.waits) > 0 && b.options.Discipline == Parallel { // a later repair may end sooner
 		needed = float64((needed + 1) / 2)
 	}
 	share, density := s.early(needed+ahead, 0.8) // the other failures need time, too
-	next = pending{at: b.disks[disk].born + s.life.within(e.age, s.ageAt(disk, next), share), disk: disk}
-	s.weight *= s.survive(next) * dist.ChanceOf(e.ahead) / (given * density * e.favour / favour)
-	return next, true
+	return s.failBefore(next, disk, share, given*density*s.exposed[disk].favour/favour), true
+}
+
+// failBefore makes a disk the first to fail before an event, when a share of its chance to do so is
+// used up. given is the density with which all that was chosen.
+func (s *Sampler) failBefore(until pending, disk int32, share, given float64) pending {
+	e := s.exposed[disk]
+	next := pending{at: s.branch.disks[disk].born + s.life.within(e.age, s.ageAt(disk, until), share), disk: disk}
+	s.weight *= s.survive(next) * dist.ChanceOf(e.ahead) / given
+	return next
 }
 
 // expose finds the hazard of each disk until an event, and favours disks that bring a

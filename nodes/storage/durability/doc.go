@@ -43,7 +43,8 @@
 //
 // A mission without a loss says little: durability of many nines cannot be seen
 // by counting. Where lifetimes and repairs are exponential MTTDL has the answer
-// in closed form; a Sampler estimates the rest, at any number of nines.
+// in closed form; a Sampler estimates the rest, at any number of nines. A
+// ShockSampler does so where disks also fail together.
 //
 // # Glossary
 //
@@ -51,6 +52,7 @@
 //   - MTTR: mean time to repair, from its start to its end.
 //   - MTTDL: mean time to data loss, of a group or an array.
 //   - repair discipline: how many disks of an array are rebuilt at a time.
+//   - shock: an event that strikes each disk with one probability, all at once.
 //   - spare: a disk that waits to take the place of one that fails.
 //   - latent sector error: a sector found unreadable when it is needed.
 //   - scrub: a pass over a disk that finds and repairs these.

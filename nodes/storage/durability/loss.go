@@ -9,16 +9,12 @@ import (
 	"nines/sim/dist"
 )
 
-// lack counts a disk as missing.
+// lack counts a disk as missing, and renews the array if that loses data.
 func (m *Mission) lack(disk int32) {
-	m.result.Failures++
-	s := &m.disks[disk]
-	s.down, s.failed = true, m.now
-	array, place := m.home(disk)
-	m.tell(Event{Kind: Failed, Array: array, Which: place})
+	array, place := m.takeOut(disk)
 	lost := false
 	for _, g := range m.groups[place] {
-		if m.miss(array, g, place) {
+		if m.miss(array, g, place) || m.inspect(array, g) {
 			lost = true
 		}
 	}
@@ -27,19 +23,21 @@ func (m *Mission) lack(disk int32) {
 	}
 }
 
-// miss counts a missing disk of a group and tells whether its data is gone:
-// one disk too many, or one unreadable sector.
+// takeOut notes that a disk is down, and returns its home.
+func (m *Mission) takeOut(disk int32) (array, place int64) {
+	m.result.Failures++
+	s := &m.disks[disk]
+	s.down, s.failed = true, m.now
+	array, place = m.home(disk)
+	m.tell(Event{Kind: Failed, Array: array, Which: place})
+	return array, place
+}
+
+// miss counts a missing disk of a group and tells whether it is the one too many.
 func (m *Mission) miss(array, g, disk int64) bool {
-	missing := &m.missing[array*int64(len(m.options.Shape.Groups))+g]
-	*missing++
+	m.missing[array*int64(len(m.options.Shape.Groups))+g]++
 	switch {
-	case *missing < m.options.Shape.Tolerates:
 	case !m.loses(array, g):
-		spoilt, found := m.defective(array, g)
-		if found {
-			m.lose(Event{Array: array, Which: g, Disk: spoilt, Defect: true})
-		}
-		return found
 	case m.loses(array, g, disk): // even with this disk
 		m.tell(Event{Kind: Worsened, Array: array, Which: g, Disk: disk})
 	default:
@@ -47,6 +45,19 @@ func (m *Mission) miss(array, g, disk int64) bool {
 		return true
 	}
 	return false
+}
+
+// inspect tells whether a group that has just lost disks loses data to an unreadable sector.
+func (m *Mission) inspect(array, g int64) bool {
+	hasRedundancy := m.missing[array*int64(len(m.options.Shape.Groups))+g] < m.options.Shape.Tolerates
+	if hasRedundancy || m.loses(array, g) {
+		return false
+	}
+	spoilt, found := m.defective(array, g)
+	if found {
+		m.lose(Event{Array: array, Which: g, Disk: spoilt, Defect: true})
+	}
+	return found
 }
 
 // loses tells whether a group lacks too many disks for its data. It supposes that the

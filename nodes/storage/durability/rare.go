@@ -47,7 +47,11 @@ type Sample struct {
 // NewSampler returns a sampler for one of the arrays. It returns nil if dist.Hazard does
 // not know their lifetimes or latent errors. Options that make no sense panic.
 func NewSampler(o Options) *Sampler {
-	s := &Sampler{life: dist.Hazard(o.Life), latent: dist.Hazard(o.Latent), exposed: make([]exposure, o.Shape.Disks)}
+	return newSampler(o, dist.Hazard(o.Life))
+}
+
+func newSampler(o Options, life hazard) *Sampler {
+	s := &Sampler{life: life, latent: dist.Hazard(o.Latent), exposed: make([]exposure, o.Shape.Disks)}
 	if s.life == nil || o.Latent != nil && s.latent == nil {
 		return nil
 	}
@@ -131,10 +135,7 @@ func (s *Sampler) episode(next pending) (chance float64) {
 			chance += float64(s.weight * s.risk(next.disk))
 			b.failed(next.disk)
 		} else {
-			b.Step()
-			if int(next.disk) < len(b.disks) {
-				s.exposed[next.disk] = exposure{age: -1}
-			}
+			s.mend(next)
 		}
 		if b.result.Losses > 0 || b.whole() {
 			break
@@ -143,7 +144,15 @@ func (s *Sampler) episode(next pending) (chance float64) {
 	return chance
 }
 
-// split copies the mission just before a failure. The copy knows how old the other disks
+// mend lets the next event of the branch happen: a repair or a delivery.
+func (s *Sampler) mend(next pending) {
+	s.branch.Step()
+	if int(next.disk) < len(s.exposed) {
+		s.exposed[next.disk] = exposure{age: -1}
+	}
+}
+
+// split copies a whole array just before a failure. The copy knows how old the other disks
 // are, but not when they will fail.
 func (s *Sampler) split(first pending) *Mission {
 	m, b := s.mission, s.branch
