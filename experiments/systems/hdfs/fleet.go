@@ -40,7 +40,7 @@ func (o *options) fleet(s *experiments.Scenario, name string) (*stripes.Fleet, *
 	}
 	for i := range s.Faults {
 		one := &s.Faults[i]
-		if one.Off() || strikesNobody(one.Target) {
+		if one.Off() || strikesNobody(one) {
 			continue
 		}
 		hazard, err := t.hazard(one)
@@ -52,7 +52,9 @@ func (o *options) fleet(s *experiments.Scenario, name string) (*stripes.Fleet, *
 	return f, nil
 }
 
-func strikesNobody(t experiments.Target) bool { return len(t.Groups) == 1 && t.Groups[0].None }
+func strikesNobody(f *experiments.Fault) bool {
+	return len(f.Target.Groups) == 1 && f.Target.Groups[0].None || f.Hits != nil && *f.Hits == 0
+}
 
 // checkFleet refuses the keys that would change the result, and that one block cannot honour.
 func (o *options) checkFleet(s *experiments.Scenario, p *experiments.Placed) (string, error) {
@@ -126,6 +128,9 @@ func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) 
 		return h, fmt.Errorf("it knows crash, kill, pause, partition, amnesia and fail, but not %s", f.Kind.Name)
 	}
 	h.Harm = harm
+	if f.Hits != nil {
+		h.Hits = *f.Hits
+	}
 	key := unhonoured(f)
 	switch {
 	case key != "":
@@ -208,12 +213,12 @@ func (t *translator) aimAtDisks(h *stripes.Hazard, target experiments.Target) er
 	_, disks := t.scenario.Worn(of.Name)
 	isAll := of.Any == nil && disks == t.options.Components()
 	switch {
-	case isAll && target.Each && !of.Draws():
+	case isAll && (target.Each || h.Hits > 0) && !of.Draws():
 		h.Units = singly(t.all)
 	case isAll && !target.Each && of.Counted():
 		h.Units, h.Picks, h.Pool = [][]int{t.all}, min(of.Random, disks), disks
 	default:
-		return errors.New("its target must be each(disk) or random(N, disk)")
+		return errors.New("its target must be each(disk), random(N, disk), or all disks with `hits`")
 	}
 	return nil
 }
@@ -246,7 +251,7 @@ func (t *translator) aimAtMachines(h *stripes.Hazard, target experiments.Target)
 	slices.Sort(dataNodes)
 	switch {
 	case dataNodes == nil:
-	case target.Each:
+	case target.Each || h.Hits > 0:
 		h.Units = singly(dataNodes)
 	default:
 		h.Units = [][]int{dataNodes}

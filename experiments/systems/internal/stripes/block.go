@@ -90,9 +90,10 @@ type mover struct {
 	closed []int // the DataNodes that the planner takes for dead
 
 	// Memory that calls reuse.
-	chosen []hdfs.Replica
-	aimed  []target
-	place  []int // by unit: its place in aimed, from 1; all 0 between calls
+	chosen  []hdfs.Replica
+	aimed   []target
+	chances [][]float64
+	place   []int // by unit: its place in aimed, from 1; all 0 between calls
 }
 
 // those returns the replicas that pass a test. The result is valid until the next call.

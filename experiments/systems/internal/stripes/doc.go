@@ -22,6 +22,7 @@
 // # Glossary
 //
 //   - hazard: a fault that arrives at a constant rate
+//   - shock: a hazard that hits each of its machines, disks or racks with one probability, all at once
 //   - blow: one way in which a hazard can strike the block, by how many replicas it hits
 //   - whole: nothing happens to the block without a further fault
 //   - crowding: the most replicas in one failure domain, such as a rack

@@ -39,6 +39,7 @@ const (
 	noisy         = "it rests on too few of the sampled histories"
 	unitsCross    = "the targets of two faults overlap, and neither contains the other"
 	burstsOfDisks = "it is not computed for bursts of disk failures on DataNodes with several disks"
+	manyShocks    = "too many occurrences of faults with hits can be in force at once"
 )
 
 // How much work an estimate gets. A step is one change of a block, and takes a few microseconds.

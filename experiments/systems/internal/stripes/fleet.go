@@ -32,6 +32,9 @@ type Hazard struct {
 	// Picks, if not 0, makes the fault a burst: it strikes so many of Pool machines or disks,
 	// drawn anew each time. There is then one unit, with the DataNodes of the pool.
 	Picks, Pool int64
+	// Hits, if not 0, makes the fault a shock: all units share one schedule, and a strike hits each unit,
+	// or each of its disks, with this probability.
+	Hits float64
 
 	Gap float64 // the mean time before it strikes a unit, in nanoseconds; it may exceed the clock
 	// Overlaps tells that the next gap begins with a strike. Otherwise it begins with the repair.
@@ -53,9 +56,12 @@ type hazard struct {
 	Hazard
 	rate    float64     // of one unit or disk
 	unitOf  []int32     // by DataNode; spared if the hazard does not strike it
-	reach   float64     // the share of all replicas that one strike affects
+	reach   float64     // the share of all replicas that one strike affects, on average
 	strikes float64     // a second, in the whole fleet
+	down    float64     // the chance that a unit or disk suffers from it; see unwritable
 	hits    [][]float64 // of a burst: the chances of 0, 1, ... hits, by the number of exposed replicas
+
+	units, unitReach float64 // of a shock: how many units or disks it can hit, and the reach of one
 }
 
 const spared = -1
@@ -110,9 +116,12 @@ func (m *model) prepare(h Hazard) hazard {
 	default:
 		z.reach = share / units
 	}
-	z.strikes = units * z.rate
+	z.strikes, z.down = units*z.rate, z.inForce()
 	if !h.Overlaps {
 		z.strikes *= 1 - z.inForce()
+	}
+	if h.Hits > 0 {
+		z.gather(units)
 	}
 	return z
 }
@@ -135,6 +144,10 @@ func (m *model) closes(h Harm) bool { return h != FailsDisk || m.Disks == 1 }
 // followsAll tells whether a hazard is followed also where it misses the block.
 func (m *model) followsAll(z *hazard) bool { return m.watchesAll && m.closes(z.Harm) }
 
+// notesOutages tells whether the length of a strike matters. That of a disk does only if it takes away a
+// target of repairs.
+func (m *model) notesOutages(z *hazard) bool { return z.Harm != FailsDisk || m.followsAll(z) }
+
 // hasRareLengths tells whether much of a hazard's downtime comes from strikes that are too rare to be
 // drawn. Histories take lengths as they come, so they would miss it without any sign.
 func (m *model) hasRareLengths(z hazard) bool {
@@ -142,7 +155,7 @@ func (m *model) hasRareLengths(z hazard) bool {
 	// The limit lies between lognormal lengths of sigma 2, whose intervals cover, and of 2.5.
 	const count, commonShareMin = 32_000, 0.8
 	const rare = count / 1000
-	if z.Harm == FailsDisk && !m.followsAll(&z) { // its length plays no part
+	if !m.notesOutages(&z) {
 		return false
 	}
 	draws, lengths := sim.NewKey(0, 0, "stripes.lengths", sim.NoEntity).At(0, 0), make([]float64, count)

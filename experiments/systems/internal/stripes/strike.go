@@ -59,9 +59,12 @@ func (m *mover) targets(b *block, hazard int) []target {
 // blows lists the faults that can come next, and returns their total rate.
 func (m *mover) blows(b *block, blows []blow) (_ []blow, total float64) {
 	for i := range m.hazards {
-		if m.hazards[i].Picks > 0 {
+		switch z := &m.hazards[i]; {
+		case z.Picks > 0:
 			blows = m.burstBlows(b, i, blows)
-		} else {
+		case z.Hits > 0:
+			blows = m.shockBlows(b, i, blows)
+		default:
 			blows = m.unitBlows(b, i, blows)
 		}
 	}
@@ -87,9 +90,14 @@ func (m *mover) unitBlows(b *block, hazard int, blows []blow) []blow {
 	return blows
 }
 
+// awaitsRepair tells whether a burst or a shock cannot strike, because its last strike is in force.
+func (m *mover) awaitsRepair(b *block, hazard int) bool {
+	return !m.hazards[hazard].Overlaps && slices.ContainsFunc(b.outages, func(o outage) bool { return o.hazard == hazard })
+}
+
 func (m *mover) burstBlows(b *block, hazard int, blows []blow) []blow {
 	z, exposed := &m.hazards[hazard], 0
-	if !z.Overlaps && slices.ContainsFunc(b.outages, func(o outage) bool { return o.hazard == hazard }) {
+	if m.awaitsRepair(b, hazard) {
 		return blows
 	}
 	rate := z.strikes // a burst that misses the block also delays the next
@@ -140,9 +148,12 @@ func (m *mover) strike(b *block, blow blow) {
 	}
 	z := &m.hazards[blow.hazard]
 	until := b.now + seconds(dist.Draw(z.Length, &m.draws))
-	if z.Picks > 0 {
+	switch {
+	case z.Picks > 0:
 		m.burst(b, blow, until)
-	} else {
+	case z.Hits > 0:
+		m.shock(b, blow, until)
+	default:
 		m.strikeUnit(b, blow, until)
 	}
 	m.settle(b)
@@ -152,15 +163,21 @@ func (m *mover) strikeUnit(b *block, blow blow, until float64) {
 	z := &m.hazards[blow.hazard]
 	targets := slices.DeleteFunc(m.targets(b, blow.hazard), func(t target) bool { return t.hits != blow.hits })
 	unit := targets[m.draws.Below(uint64(len(targets)))].unit
-	why := m.cause(b, z)
+	why := m.cause(b, z, z.reach, 1)
 	why.company /= float64(blow.hits)
+	m.takeOut(b, outage{blow.hazard, unit, until}, &why)
+}
+
+// takeOut lets all replicas of a unit suffer, and begins its outage.
+func (m *mover) takeOut(b *block, o outage, why *cause) {
+	z := &m.hazards[o.hazard]
 	for i := range b.replicas {
 		r := &b.replicas[i]
-		if z.isExposed(r) && z.unitOf[r.DataNode] == unit {
-			r.suffer(z.Harm, &why)
+		if z.isExposed(r) && z.unitOf[r.DataNode] == o.unit {
+			r.suffer(z.Harm, why)
 		}
 	}
-	m.begin(b, outage{blow.hazard, unit, until})
+	m.begin(b, o)
 }
 
 func (m *mover) burst(b *block, blow blow, until float64) {
@@ -174,7 +191,7 @@ func (m *mover) burst(b *block, blow blow, until float64) {
 	if m.followsAll(z) {
 		m.burstElsewhere(b, blow, exposed, until)
 	}
-	why := m.cause(b, z)
+	why := m.cause(b, z, z.reach, float64(z.Picks))
 	why.company = power(why.company, blow.hits)
 	for range blow.hits {
 		at := int(m.draws.Below(uint64(len(exposed))))
@@ -201,18 +218,20 @@ func (m *mover) burstElsewhere(b *block, blow blow, exposed []int, until float64
 	}
 }
 
-// cause draws what a fault that hits one replica of a block does to the others. A block is more
-// likely on a full DataNode. The fills of a larger unit even out.
-func (m *mover) cause(b *block, z *hazard) cause {
-	why, isSingle := cause{reach: z.reach}, len(z.Units[0]) == 1
-	if isSingle {
+// cause draws what a fault that hits one replica of a block does to the others, if it has some reach
+// and takes out so many units or picks. A block is more likely on a full DataNode. The fills of
+// several even out.
+func (m *mover) cause(b *block, z *hazard, reach, taken float64) cause {
+	why, isSingle := cause{reach: reach}, len(z.Units[0]) == 1
+	isAlone := z.Hits == 0 || taken < 2
+	if isSingle && isAlone {
 		why.reach *= m.fills.ofHolder(b.now, &m.draws)
 	}
 	why.company = min(1, float64(max(1, m.width-b.unavailable))*why.reach)
 	why.batch = m.queue.batch(why.reach)
 	sparesRacks := isSingle || z.Picks > 0
 	if sparesRacks && m.draws.Float64() < m.queue.confined {
-		why.confined = m.queue.confined * why.batch / float64(max(1, min(int(z.Picks), len(m.Racks))))
+		why.confined = m.queue.confined * why.batch / min(taken, float64(len(m.Racks)))
 		why.crew = &m.queue.rackMates
 		returnsEarly := z.Harm != Silences && seconds(z.Length.Mean()) < why.confined/why.crew.drain/2
 		if returnsEarly || !m.closes(z.Harm) { // the struck DataNode helps
@@ -230,10 +249,9 @@ func (r *replica) suffer(harm Harm, why *cause) {
 	}
 }
 
-// begin notes an outage. That of a disk matters only if it takes away a target of repairs.
+// begin notes an outage, if it matters.
 func (m *mover) begin(b *block, o outage) {
-	z := &m.hazards[o.hazard]
-	if z.Harm != FailsDisk || m.followsAll(z) {
+	if m.notesOutages(&m.hazards[o.hazard]) {
 		b.outages = append(b.outages, o)
 	}
 }

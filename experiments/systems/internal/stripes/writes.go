@@ -33,15 +33,51 @@ func (m *model) unwritable() Estimate {
 	needed := int(m.planner.Needed)
 	counts := needed
 	for i := range m.hazards {
-		counts += int(m.hazards[i].Picks) * len(m.hazards[i].burstsInForce())
+		counts += int(m.hazards[i].Picks) * len(m.hazards[i].strikesInForce())
 	}
-	share := 0.0
-	for count, chance := range m.up(fleet, counts) {
-		if count < needed {
-			share += chance
+	share, cases := 0.0, 0
+	m.eachCaseOfShocks(0, 1, func(weight float64) (wantsMore bool) {
+		const negligible = 1e-15
+		if weight <= negligible*share {
+			return true
 		}
+		for count, chance := range m.up(fleet, counts) {
+			if count < needed {
+				share += float64(weight * chance)
+			}
+		}
+		cases++
+		return cases*m.machines <= shockWorkMax
+	})
+	isCrowded := slices.ContainsFunc(m.hazards, func(z hazard) bool { return z.Hits > 0 && z.Overlaps && z.load() > shocksInForceMax })
+	if cases*m.machines > shockWorkMax || isCrowded {
+		return Estimate{Withheld: manyShocks}
 	}
 	return Estimate{Value: share, Low: share, High: share, Exact: true}
+}
+
+const (
+	shockWorkMax     = 20_000_000 // DataNodes in all cases of shocks together: some seconds
+	shocksInForceMax = 500        // on average; with more, the chance of none is below chanceMin
+)
+
+// eachCaseOfShocks goes through the numbers of strikes in force of the shocks from some hazard on. Given
+// these, the units are down independently: it sets their chances, and tells the weight of the case.
+func (m *model) eachCaseOfShocks(first int, weight float64, tell func(weight float64) (wantsMore bool)) (wantsMore bool) {
+	for first < len(m.hazards) && m.hazards[first].Hits == 0 {
+		first++
+	}
+	if first == len(m.hazards) {
+		return tell(weight)
+	}
+	z := &m.hazards[first]
+	for strikes, chance := range z.strikesInForce() {
+		z.down = z.hitsAnyOf(float64(strikes))
+		if weight*chance >= chanceMin && !m.eachCaseOfShocks(first+1, weight*chance, tell) {
+			return false
+		}
+	}
+	return true
 }
 
 // nest returns the tree of the hazards' units. It fails if two units cross.
@@ -93,7 +129,7 @@ func (m *model) up(d *domain, counts int) []float64 {
 			chances = z.afterBursts(chances)
 			continue
 		}
-		down := z.inForce()
+		down := z.down
 		if z.Harm == FailsDisk { // one disk is enough
 			down = power(down, int(m.Disks))
 		}
@@ -116,10 +152,10 @@ func convolve(a, b []float64, counts int) []float64 {
 	return total
 }
 
-// burstsInForce returns the chances that 0, 1, ... strikes of a burst are in force.
-func (z *hazard) burstsInForce() []float64 {
+// strikesInForce returns the chances that 0, 1, ... strikes of a burst or a shock are in force.
+func (z *hazard) strikesInForce() []float64 {
 	switch {
-	case z.Picks == 0:
+	case z.Picks == 0 && z.Hits == 0:
 		return nil
 	case !z.Overlaps:
 		return []float64{1 - z.inForce(), z.inForce()}
@@ -135,7 +171,7 @@ func (z *hazard) burstsInForce() []float64 {
 // afterBursts returns the chances of counts of DataNodes after the bursts in force have taken theirs.
 func (z *hazard) afterBursts(chances []float64) []float64 {
 	mixed := make([]float64, len(chances))
-	for _, inForce := range z.burstsInForce() {
+	for _, inForce := range z.strikesInForce() {
 		for count, chance := range chances {
 			mixed[count] += float64(inForce * chance)
 		}
