@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/contract"
 	"nines/experiments/internal/vocabulary/fates"
@@ -106,11 +107,28 @@ func unstruck(r *run.Result) caveat.List {
 	if slices.ContainsFunc(r.Variants, func(v run.Variant) bool { return !slices.Equal(v.Unstruck, most.Unstruck) }) {
 		where = with(r, &most)
 	}
-	remedy := "Check that each fault has a target when it is due."
-	if slices.ContainsFunc(most.Unstruck, func(name string) bool { return mayBeRare(most.Scenario.Fault(name)) }) {
-		remedy = "For rare failures, use " + longRunCommand(r) + "."
+	return caveat.Of(caveat.Unstruck, most.Unstruck, where, remedyOfUnstruck(r, &most))
+}
+
+// remedyOfUnstruck says how to see the faults of a variant that never struck.
+func remedyOfUnstruck(r *run.Result, v *run.Variant) string {
+	some := func(test func(*experiments.Fault) bool) bool {
+		return slices.ContainsFunc(v.Unstruck, func(name string) bool { return test(v.Scenario.Fault(name)) })
 	}
-	return caveat.Of(caveat.Unstruck, most.Unstruck, where, remedy)
+	switch {
+	case !some(mayBeRare):
+		return "Check that each fault has a target when it is due."
+	case len(v.Scenario.Loads) > 0: // the command refuses a scenario without a workload
+		return "For rare failures, use " + longRunCommand(r) + "."
+	case some(couldBeShock):
+		return "To compute rare losses, write disks that fail together with the key hits."
+	}
+	return "Rare failures need more or longer runs."
+}
+
+// couldBeShock tells whether a fault lets disks fail without the key hits.
+func couldBeShock(f *experiments.Fault) bool {
+	return f != nil && f.Kind.Traits.Disk == faultkind.DiskFailed && f.Hits == nil && f.Follows == ""
 }
 
 // mayBeRare tells whether a fault can be absent from a run because the run is short or lucky.
