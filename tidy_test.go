@@ -42,8 +42,8 @@ var topLevel = []string{
 }
 
 // deterministic are the directories that the determinism contract binds, and
-// two that keep it because their results are promised to the bit.
-var deterministic = []string{"sim", "network", "nodes", "workloads", "experiments/stats", "experiments/systems/internal/stripes"}
+// three that keep it because their results are promised to the bit.
+var deterministic = []string{"sim", "network", "nodes", "workloads", "experiments/stats", "experiments/systems/internal/stripes", "experiments/internal/scenarios/fleet"}
 
 // layerTable has the layers of experiments, from the bottom up. A package may import its own layer and
 // the earlier ones. A folder includes all below it, except for what is listed by itself.
@@ -79,7 +79,7 @@ var usesOnly = map[string]string{
 	"internal/judge":               "experiments stats internal/vocabulary/contract internal/vocabulary/fates internal/verdicts/caveat internal/scenarios/traits internal/scenarios/trigger",
 	"decode": `experiments document param formula policies internal/course internal/vocabulary/contract internal/vocabulary/fates internal/vocabulary/kinds internal/vocabulary/product
 		internal/verdicts/caveat internal/verdicts/computed
-		internal/scenarios/activity internal/scenarios/axes internal/scenarios/curve internal/scenarios/mistake internal/scenarios/outages internal/scenarios/schedule internal/scenarios/traits`,
+		internal/scenarios/activity internal/scenarios/axes internal/scenarios/curve internal/scenarios/fleet internal/scenarios/mistake internal/scenarios/outages internal/scenarios/schedule internal/scenarios/traits`,
 	"systems/...": `experiments param stats systems/... faults measures policies internal/vocabulary/contract internal/vocabulary/fates
 		internal/verdicts/caveat internal/verdicts/computed
 		internal/scenarios/circles internal/scenarios/faultkind internal/scenarios/longwork internal/scenarios/mistake internal/scenarios/schedule internal/scenarios/traits internal/scenarios/trigger`,

@@ -29,6 +29,7 @@ type Scenario struct {
 	Loads        []Load
 	Faults       []Fault
 	Ranges       []Range  // inputs of faults that are guesses; Faults and Resolved have their middles
+	Fits         []Fit    // of the faults that are written with records
 	Guesses      []string // paths of the values of systems and the rates of loads that are written guess(VALUE); Resolved has the values
 	Window       Window
 	Measures     []Expression   // what is reported
@@ -49,6 +50,10 @@ type Scenario struct {
 	LeftOut []string
 	// NewFollower makes the Follower of each run; nil: that of a measure, if one has any.
 	NewFollower func(*World) Follower
+
+	// Halves return the scenario, without its expectations, with the Fits of the first and of the second half
+	// of their logs. nil: no halves are known. They must not be called from several goroutines at once.
+	Halves []func() (*Scenario, error)
 
 	frozen    *callGraph // nil until Freeze
 	isStandIn bool       // for a Computed scenario in a world; it lacks the systems that measures name

@@ -206,10 +206,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 			one.Result = y.Study.Result(stats.Confidence)
 		} else {
 			one.OneYear = answer.YearOf(y.Study, 1/g.Share)
-			if len(point.Scenario.Ranges) > 0 {
-				middle := judge.RangesAtMiddle(point.Scenario)
-				one.Remarks, one.Caveats = append(one.Remarks, middle.Strings()...), one.Caveats.With(middle...)
-			}
+			one.Remark(judge.FixedInputs(point.Scenario))
 		}
 		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}
 		if one.Result != nil {

@@ -67,7 +67,7 @@ func systemKeys(kind *experiments.System) []param.Param {
 // faultKeys returns the keys of a fault of a kind, in the words of that kind.
 func faultKeys(kind *experiments.FaultKind) []param.Param {
 	noun := cmp.Or(kind.Labels.Occurrence, "fault")
-	schedule := new(experiments.Schedule).Keys()
+	schedule := scheduleKeys()
 	for i, p := range schedule {
 		switch {
 		case kind.Labels.Failure:

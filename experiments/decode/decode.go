@@ -134,6 +134,7 @@ type decoder struct {
 	named     names              // of the variant that is being read
 	quotes    []quote            // of the conclusion
 	recorded  *recorded          // values from files
+	period    period             // of the logs that faults are fitted to
 	sited     bool               // its sites are right, so that machines can be counted
 	flawed    bool               // one of the parts that it runs is wrong
 	wrongLoad bool               // one of its loads is
@@ -175,6 +176,14 @@ func newDecoder(reg *experiments.Registry) *decoder {
 	d.products = &products{known: make(map[string]*product.Product), ofSystem: make(map[string][]*product.Product), warned: make(map[string]bool)}
 	d.use(newRecorded(nil))
 	return d
+}
+
+// another returns a decoder for a further form of a variant, with the same files and products.
+func (d *decoder) another() *decoder {
+	again := newDecoder(d.registry)
+	again.use(d.recorded)
+	again.products = d.products
+	return again
 }
 
 // fine tells whether something can be read without an error, and reports none.
@@ -225,6 +234,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 		d.systems(s, parts.systems)
 		d.loads(s, parts.load)
 		d.rangedFaults(s, tree, parts.faults)
+		d.halves(s, tree)
 		d.drain(s, window)
 	})
 	d.flawed = d.Reports() > before
@@ -291,6 +301,7 @@ func (s *speller) lay(tree *document.Node, changes []document.Entry) *document.N
 			continue
 		}
 		before := tree
+		tree = withFleetAsMap(tree, change)
 		if tree = d.overlaySettings(tree, change); steps[0] == "systems" && len(steps) > 1 {
 			for _, system := range keys(tree.Get("systems")) { // others may be like it
 				tree = d.become(tree, before, system)

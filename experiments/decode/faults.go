@@ -25,7 +25,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		name, target := f.Choose(d.possible(names, entry.Value)...)
 		kind := kinds.Fault(d.registry, name)
 		if kind == nil {
-			for _, p := range new(experiments.Schedule).Keys() {
+			for _, p := range scheduleKeys() {
 				f.Get(p.Name)
 			}
 			f.Abandon()

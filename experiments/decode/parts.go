@@ -63,7 +63,7 @@ func Parts() []Part {
 			"load: {users: {calls: store, schedule: r1(x) r2(x) w1(x=11) w2(x=12) c1 c2}}", load.scheduleTable()},
 		{"faults", "the scenario", "The faults to inject. You choose the name of each fault. One key, such as `partition` or `crash`, is the kind of fault, and its value is the target: see nines explain " +
 			"selectors. The keys below set when the fault occurs: see nines explain schedules. nines list faults shows all kinds of fault.",
-			"faults: {cut: {partition: [A, B], at: 10s, for: 20s}}", new(experiments.Schedule).Keys()},
+			"faults: {cut: {partition: [A, B], at: 10s, for: 20s}}", scheduleKeys()},
 		{"measure", "the scenario", "How long a run is, which part of it is measured, and what is reported.",
 			"measure: {to: 60s, drain: 2s, report: [yield(users), \"latency(users, p99)\"]}", steady.Params()},
 		{"study", "the scenario", "What is varied, and how many runs are made. nines explain studies describes how variants and axes combine into configurations.",

@@ -150,19 +150,18 @@ func (d *decoder) rangedFaults(s *experiments.Scenario, tree, faults *document.N
 	for end := 0.0; end <= 1 && ranges != nil && d.Reports() == before; end++ {
 		trial := *s
 		ends, _ := d.settle(faults, func(int) float64 { return end })
-		d.faults(&trial, ends)
+		d.fittedFaults(&trial, ends)
 	}
 	if d.Reports() > before { // the middle would repeat the error with a value that nobody wrote
-		d.fine(func(d *decoder) { d.faults(s, middles) })
+		d.fine(func(d *decoder) { d.fittedFaults(s, middles) })
 		return
 	}
-	d.faults(s, middles)
+	d.fittedFaults(s, middles)
 	for i := range ranges {
 		ranges[i].At = func(place float64) (*experiments.Scenario, error) {
 			places := slices.Repeat([]float64{middle}, len(ranges))
 			places[i] = place
-			again := newDecoder(d.registry)
-			again.use(d.recorded)
+			again := d.another()
 			settled, _ := again.settle(faults, func(k int) float64 { return places[k] })
 			return again.variant(s.Name, again.Apply(tree, document.NewEntry("faults", settled)), asked{}), again.Err()
 		}

@@ -58,7 +58,7 @@ func (c *Candidate) gatherCaveats() {
 		all = append(all, c.Price.remarks...)
 	}
 	if c.File != nil {
-		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...) // inputs given as ranges were fixed at their middle
+		all = append(all, judge.FixedInputs(c.File.Variants[0])...)
 		all = append(all, contract.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}

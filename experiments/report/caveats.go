@@ -19,7 +19,7 @@ import (
 func Caveats(r *run.Result) caveat.List {
 	ofVariants := acrossVariants(r, func(i int) caveat.List {
 		s := r.Variants[i].Scenario
-		return slices.Concat(run.Caveats(r.Of(i)...), judge.RangesAtMiddle(s), judge.Unmodelled(s))
+		return slices.Concat(run.Caveats(r.Of(i)...), judge.FixedInputs(s), judge.Unmodelled(s))
 	})
 	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
 	return slices.Concat(all, withheld(r), unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()

@@ -21,7 +21,7 @@ type Range struct {
 	Flip   *Crossing `json:"flip"` // nil if the three are on the same side of the budget, or none can be told from it
 }
 
-// Trial is the year at one value of a range.
+// Trial is the year at one value of a range, or with one half of a log.
 type Trial struct {
 	Value      string    `json:"value"`
 	BadMinutes *Estimate `json:"badMinutes"`    // nil if there is no estimate
@@ -47,10 +47,11 @@ type Crossing struct {
 	MissedAbove bool   `json:"missedAbove"` // larger values exceed the budget; otherwise smaller ones do
 }
 
-// ranging is the work on the ranges of a study.
+// ranging is the work on the ranges of a study, or on the halves of its logs.
 type ranging struct {
 	study             *Study
 	each, done, limit int64 // work: for one trial, so far, and in all
+	concludes         bool  // a trial ends as soon as it is clear
 	err               error
 }
 
@@ -62,7 +63,7 @@ func (s *Study) Ranges(work int64) ([]Range, error) {
 	g := &ranging{study: s, limit: work, each: work / int64(3*len(inputs)+1)}
 	all, middle := []Range{}, s.Result(stats.Confidence)
 	for _, in := range inputs {
-		all = append(all, Range{Path: in.Path, Text: in.Text, Low: g.try(in, 0), Middle: trialOf(in, 0.5, middle), High: g.try(in, 1)})
+		all = append(all, Range{Path: in.Path, Text: in.Text, Low: g.try(in, 0), Middle: trialOf(in.Value(0.5), middle).at(0.5), High: g.try(in, 1)})
 	}
 	for i, r := range all {
 		if s.Goal > 0 && s.canPass() {
@@ -73,8 +74,13 @@ func (s *Study) Ranges(work int64) ([]Range, error) {
 	return all, g.err
 }
 
-func trialOf(in experiments.Range, place float64, r *Result) Trial {
-	t := Trial{Value: in.Value(place), BadMinutes: &r.BadMinutes, Met: r.Met, Missed: r.Missed, place: place}
+func (t Trial) at(place float64) Trial {
+	t.place = place
+	return t
+}
+
+func trialOf(value string, r *Result) Trial {
+	t := Trial{Value: value, BadMinutes: &r.BadMinutes, Met: r.Met, Missed: r.Missed}
 	if work := r.Judged(); work != r {
 		t.Unfulfilled = &work.BadMinutes
 	}
@@ -82,14 +88,19 @@ func trialOf(in experiments.Range, place float64, r *Result) Trial {
 }
 
 func (g *ranging) try(in experiments.Range, place float64) Trial {
-	none := func(why string) Trial { return Trial{Value: in.Value(place), Why: why} }
+	return g.estimate(in.Value(place), func() (*experiments.Scenario, error) { return in.At(place) }).at(place)
+}
+
+// estimate returns the year of another form of the study's scenario.
+func (g *ranging) estimate(value string, form func() (*experiments.Scenario, error)) Trial {
+	none := func(why string) Trial { return Trial{Value: value, Why: why} }
 	switch {
 	case g.err != nil:
 		return none(g.err.Error())
 	case g.done >= g.limit:
 		return none("the simulation limit was reached; use a larger --budget")
 	}
-	scenario, err := in.At(place)
+	scenario, err := form()
 	if wrong, ok := errors.AsType[*document.Errors](err); ok {
 		return none(wrong.List[0].Message)
 	}
@@ -100,12 +111,14 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 		o.Progress = func(done int64) { g.study.Progress(before + done) }
 	}
 	study, err := New(scenario, o)
-	if err == nil {
+	if err == nil && g.concludes {
+		err = study.Conclude(nil)
+	} else if err == nil {
 		err = study.Refine(min(g.each, g.limit-g.done))
 	}
 	if _, short := errors.AsType[*Shortfall](err); short {
 		g.done = g.limit
-		return g.try(in, place)
+		return g.estimate(value, form)
 	}
 	if err != nil {
 		g.done += g.each // the work until an error depends on the number of workers
@@ -115,7 +128,7 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 		return none(err.Error())
 	}
 	g.done += study.Work()
-	return trialOf(in, place, study.Result(stats.Confidence))
+	return trialOf(value, study.Result(stats.Confidence))
 }
 
 // cross guesses where the bad minutes equal the budget and tries that value, until the

@@ -71,7 +71,7 @@ func (r Reviewer) atLastingPeak(s *experiments.Scenario) (*experiments.File, *ex
 	changes := []document.Entry{document.NewEntry("load", removed), document.NewEntry("load", loads), document.NewEntry("measure.report", document.NewList())}
 	withoutFaults := slices.Clone(changes)
 	for _, f := range s.Faults {
-		if !f.IsAlways(s.Window) {
+		if !f.IsAlways(s.Window) && !s.IsFittedShock(f.Name) {
 			withoutFaults = append(withoutFaults, document.NewEntry("faults."+f.Name, removed))
 		}
 	}

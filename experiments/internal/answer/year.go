@@ -21,6 +21,8 @@ type OneYear struct {
 	Flips  []year.Flip  `json:"flips"`  // the failure rates at which the verdict would change
 	Ranges []year.Range `json:"ranges"` // the results at both ends of each input given as a range
 
+	Halves []year.Trial `json:"halves,omitempty"` // the results with the fit to each half of the logs under records
+
 	PossibleFlips []year.Flip `json:"possibleFlips,omitempty"` // the rates from which unsimulated failure modes may change it
 
 	FulfilledYears year.Years `json:"fulfilledYears,omitzero"`
@@ -140,6 +142,32 @@ func (y *OneYear) Interrupt() {
 		r := &y.Ranges[i]
 		r.Low.Met, r.Middle.Met, r.High.Met = false, false, false
 	}
+	for i := range y.Halves {
+		y.Halves[i].Met = false
+	}
+}
+
+// Remark adds caveats that the study does not know.
+func (y *OneYear) Remark(more caveat.List) {
+	if len(more) > 0 {
+		y.Remarks, y.Caveats = append(y.Remarks, more.Strings()...), y.Caveats.With(more...)
+	}
+}
+
+// DissentingHalves returns the halves of the logs that would change the verdict on the goal. So does one that is
+// undecided, if its estimate lies on the other side of the error budget.
+func (y OneYear) DissentingHalves() []year.Trial {
+	return slices.DeleteFunc(slices.Clone(y.Halves), func(half year.Trial) bool {
+		switch {
+		case y.Goal == 0 || half.BadMinutes == nil:
+			return true
+		case y.Met:
+			return half.Judged().Value <= y.Budget
+		case y.Missed:
+			return half.Judged().Value > y.Budget
+		}
+		return !half.Met && !half.Missed
+	})
 }
 
 // Best returns the variant to show in detail. It prefers variants that meet the goal, among those the

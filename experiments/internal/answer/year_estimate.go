@@ -86,10 +86,7 @@ func (y Estimator) Estimate(s *experiments.Scenario) (OneYear, error) {
 func (y Estimator) estimate(s *experiments.Scenario) (OneYear, *year.Study, error) {
 	o, skipped := Expected(y.Options, s)
 	work, parts := y.Share(), y.Variants
-	o.Work = work
-	if len(s.Ranges) > 0 {
-		o.Work, parts = max(1, work/3), 3*parts
-	}
+	o.Work, parts = max(1, work/partsOf(s)), partsOf(s)*parts
 	if y.Interim != nil {
 		o.Preview = func(r *year.Result) {
 			r.Met, r.Missed = false, false
@@ -115,6 +112,10 @@ func (y Estimator) estimate(s *experiments.Scenario) (OneYear, *year.Study, erro
 		err = study.Conclude(interim)
 	}
 	one := YearOf(study, float64(parts))
+	one.Remark(judge.Fits(s))
+	if err == nil {
+		one.Halves, err = study.Halves(min(o.Work, work-study.Work()))
+	}
 	if err == nil {
 		one.Ranges, err = study.Ranges(work - study.Work())
 	}
@@ -125,6 +126,19 @@ func (y Estimator) estimate(s *experiments.Scenario) (OneYear, *year.Study, erro
 		one.Loads = o.Loads
 	}
 	return one, study, err
+}
+
+// partsOf returns into how many parts the work on a variant is divided. The estimate itself takes
+// one, the halves of its logs one together, and its ranges two.
+func partsOf(s *experiments.Scenario) int64 {
+	parts := int64(1)
+	if s.Halves != nil {
+		parts++
+	}
+	if len(s.Ranges) > 0 {
+		parts += 2
+	}
+	return parts
 }
 
 // YearOf returns what a study knows. Its advice is for a budget so many times its own.

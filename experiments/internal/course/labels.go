@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/fleet"
 	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 )
@@ -58,7 +59,7 @@ func PruneLabels(tree *document.Node) (pruned *document.Node, warnings []string)
 	}{
 		{"labels.variants", "variant", Keys(At(tree, "study.variants"))},
 		{"labels.load", "load", added(tree, "load")},
-		{"labels.faults", "fault", append(added(tree, "faults"), surges(tree)...)},
+		{"labels.faults", "fault", slices.Concat(added(tree, "faults"), surges(tree), shocks(tree))},
 	} {
 		labels := At(tree, part.path)
 		unlabelled := slices.DeleteFunc(slices.Clone(part.names), func(name string) bool { return labels.Get(name) != nil })
@@ -73,6 +74,16 @@ func PruneLabels(tree *document.Node) (pruned *document.Node, warnings []string)
 		}
 	}
 	return tree, warnings
+}
+
+// shocks returns the labelled names that the shock of a fault with records would have.
+func shocks(tree *document.Node) (names []string) {
+	for _, fault := range added(tree, "faults") {
+		if name := fault + fleet.ShockSuffix; At(tree, "labels.faults."+name) != nil {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // surges returns the names of those anywhere in a tree. Measures name them as they name faults.

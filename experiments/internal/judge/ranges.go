@@ -5,8 +5,8 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
-// RangesAtMiddle returns a caveat if the scenario has ranges, for the commands that do not try their ends.
-func RangesAtMiddle(s *experiments.Scenario) caveat.List {
+// rangesAtMiddle returns a caveat if the scenario has ranges, for the commands that do not try their ends.
+func rangesAtMiddle(s *experiments.Scenario) caveat.List {
 	var paths []string
 	for _, r := range s.Ranges {
 		paths = append(paths, r.Path)

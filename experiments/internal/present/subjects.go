@@ -111,6 +111,7 @@ func (c Catalog) subjects(wanted func(lesson string) bool) []Subject {
 	for _, part := range decode.Parts() { // the sections of a scenario file
 		all = append(all, Subject{"part", "", part.Name, firstSentence(part.Doc), func(p *Page) { p.partOf(part) }})
 	}
+	all = append(all, fleets()...)
 	for _, t := range topics() {
 		all = append(all, Subject{"topic", "", t.name, t.sentence, func(p *Page) { p.topic(t) }})
 	}

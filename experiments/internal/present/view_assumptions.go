@@ -31,8 +31,8 @@ func (v yearView) assumptionsSection() layout.Section {
 	if s := v.scenario; s != nil {
 		section.Add(layout.At(layout.Summary, v.faultsTable(s), layout.Paragraph(v.neverCrashNote(s))), layout.At(layout.Detail, layout.Note(v.ratesNote())))
 	}
-	section.Add(v.rangesTable())
-	section.Add(notes(slices.Concat(v.rangeNotes(v.year), v.assumedNotes(v.year.Assumed), []string{v.assumedBreakEven()}, v.breakEvenNotes())...)...)
+	section.Add(v.rangesTable(), v.halvesTable())
+	section.Add(notes(slices.Concat(v.rangeNotes(v.year), v.halfNotes(), v.assumedNotes(v.year.Assumed), []string{v.assumedBreakEven()}, v.breakEvenNotes())...)...)
 	if s := v.scenario; s != nil {
 		section.Add(layout.At(layout.Summary, layout.Heading(v.say("Workloads")), v.workloadList(s)))
 	}
@@ -107,6 +107,8 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 	switch {
 	case f.Assumed:
 		return layout.Cell{Text: v.say("assumed by nines"), Detail: v.say("a guess, not a measurement"), Tone: layout.Open}
+	case s.FitOf(f.Name) != nil:
+		return layout.Cell{Text: v.say("fitted to records"), Detail: s.FitOf(f.Name).Source}
 	case slices.ContainsFunc(s.Ranges, isOfFault):
 		return layout.Cell{Text: v.say("guessed in the scenario"), Detail: v.say("the middle of a range"), Tone: layout.Open}
 	case f.Availability > 0:

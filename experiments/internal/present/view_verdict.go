@@ -129,6 +129,7 @@ func (v yearView) qualification() string {
 	if deciding := decidingInputRanges(v.year); deciding != nil {
 		sentences = append(sentences, v.say("The verdict depends on the guessed value of {1}.", v.list(deciding)))
 	}
+	sentences = append(sentences, v.dissentOfHalves()...)
 	if v.original.AsyncWorkAddsDowntime() && v.original.YieldOnly {
 		fulfilled, _ := v.availability(v.original.Fulfilled)
 		sentences = append(sentences, v.say("The goal counts only responses; including asynchronous work, {1} of the requests complete.", fulfilled))

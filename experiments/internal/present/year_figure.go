@@ -83,6 +83,7 @@ func (y yearsView) figure() figures.Drawn {
 	}
 	f.Bounds = []plots.Row{row(with+unseen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
 	f.Names = map[string]string{total: "all faults", with + unseen: with + "unobserved failures"}
+	y.addHalves(&f, best, len(all) > 1)
 	for _, part := range y.yearRows(best.Result) {
 		if part.noInterval {
 			part.BadMinutes.Low = math.NaN()
@@ -95,4 +96,20 @@ func (y yearsView) figure() figures.Drawn {
 	}
 	f.Shares = sharePanels(all) // other reported ratios, such as stale reads
 	return figures.Drawn{Name: "risks", Figure: f}
+}
+
+// addHalves adds the totals with each half of the logs.
+func (w wording) addHalves(f *plots.Budget, y answer.OneYear, namesVariant bool) {
+	for _, half := range y.Halves {
+		e := half.Judged()
+		if e == nil {
+			continue
+		}
+		name, shown := half.Value+" half of the log", w.halfName(half)
+		if namesVariant {
+			name, shown = y.Variant+", "+name, w.say("{1}, from {2}", y.Variant, shown)
+		}
+		f.Totals = append(f.Totals, plots.Row{Name: name, Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}})
+		f.Names[name] = shown
+	}
 }

@@ -40,6 +40,9 @@ func printedBudget(budget float64, all []answer.OneYear) string {
 			add(r.Low.Judged())
 			add(r.High.Judged())
 		}
+		for _, half := range y.Halves {
+			add(half.Judged())
+		}
 	}
 	if digits.SameSide(budget, digits.RoughValue(budget), totals) {
 		return digits.Rough(budget)

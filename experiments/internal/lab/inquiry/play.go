@@ -84,6 +84,9 @@ func (a *asking) strike(mode *year.Mode) *Play {
 	tree := yamledit.With(design.Written, []string{"measure"}, document.NewMap(end))
 	for i, f := range a.scenario.Faults {
 		path := []string{"faults", f.Name}
+		if a.scenario.FitOf(f.Name) != nil { // records has no schedule that could be changed
+			tree = yamledit.With(tree, path, f.Node())
+		}
 		switch once := yamledit.At(tree, path...); {
 		case f.Name == risk.Fault || f.Name == risk.With:
 			for _, key := range schedule {

@@ -80,6 +80,23 @@ var major = []entry{
 		code: WriteOutage, direction: Optimistic,
 		text: "The writes of workload {names} failed while its reads succeeded{1}, which downtime and rto do not count: measure a workload with reads: 0%.",
 	},
+	{
+		code: FitTooLow, direction: Optimistic,
+		text: "The fit of {names} is too optimistic: {1} or more of {2} machines are down for {3} minutes a year in the log, but for {4} in the fit.",
+	},
+	{
+		code: SmallFleet, direction: Optimistic,
+		text: "The fleet in the log of {names} has a size of {1}, so it cannot show how often more machines fail together.",
+	},
+	{
+		code: ChanceShock, direction: Pessimistic,
+		text:   "The shock of {names} may be chance: independent machines could have overlapped as much as in this log.",
+		remedy: "Use a longer log, or a published fleet (nines explain records).",
+	},
+	{
+		code: FitTooHigh, direction: Pessimistic,
+		text: "The fit of {names} is too pessimistic: {1} or more of {2} machines are down for {3} minutes a year in the log, but for {4} in the fit.",
+	},
 	{code: DoubtfulData, warning: "{1}"},
 	{code: UnsentMessage, warning: "{1}"},
 	{code: MissedPeak, direction: Optimistic, warning: "{1}"},
@@ -129,6 +146,8 @@ var major = []entry{
 
 // minor are the caveats that only limit the scope of a result, the most important first.
 var minor = []entry{
+	{code: Fitted, text: "Fitted to {1}: in {names}, each target fails every {2} for {3}; \"{4}\" comes every {5}, lasts as long, and hits {6}."},
+	{code: FittedAlone, text: "Fitted to {1}: in {names}, each target fails every {2} for {3}. The log gives no reason for a shock."},
 	{
 		code:   ReferenceDiffers,
 		text:   "The simulation is outside the tolerance of the reference formula; where they differ most, it gives {1} minutes a year against the formula's {2}.",
@@ -245,6 +264,12 @@ var minor = []entry{
 		text:   "Each value given as a range is fixed at its middle.",
 		remedy: "nines year also tries both ends.",
 	},
+	{
+		code:   WholeLog,
+		text:   "A fit to a log predicts other periods poorly.",
+		remedy: "nines year also tries each half of the log.",
+	},
+	{code: PublishedFleet, text: "The figures of {parts} are derived from {1}.", remedy: "Your fleet may differ greatly."},
 	{code: RulesNotJudged, text: "Not checked by {1}: {rules}."},
 	{code: RulesNotHunted, text: "Not checked by hunt: {rules}.", remedy: "Use nines run for that."},
 	{

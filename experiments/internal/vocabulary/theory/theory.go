@@ -104,9 +104,9 @@ func hasChosen(tree *document.Node) bool {
 }
 
 // entriesOf returns the suggestions for one variant. There are none if any of its systems is of a
-// kind without formulas.
+// kind without formulas, or if a fault has records, whose rates a formula cannot name.
 func entriesOf(s *experiments.Scenario) (entries []string) {
-	if slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return forms[p.Kind.Kind] == nil }) {
+	if s.Fits != nil || slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return forms[p.Kind.Kind] == nil }) {
 		return nil
 	}
 	for _, m := range s.Measures {
