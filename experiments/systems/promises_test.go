@@ -61,6 +61,7 @@ var promised = map[string]struct {
 	"dynamodb-2015": {replications: 1, long: 6},
 	"github-2018":   {replications: 1, long: 6},
 
+	"correlated":          {replications: 12, long: 40},
 	"election":            {replications: 2, long: 40},
 	"leases":              {replications: 2, long: 30},
 	"paxos":               {replications: 2, long: 10},

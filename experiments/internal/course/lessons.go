@@ -18,7 +18,7 @@ var Units = []Unit{
 	{"Redundancy", []string{"three-tier", "balancers", "heartbeat", "failover", "regions", "boutique"}},
 	{"CAP and BASE", []string{"cap", "base", "cap-year", "pacelc", "sessions", "edge", "flash-sale"}},
 	{"Leaders and consensus", []string{
-		"split-brain", "github-2018", "lock", "election", "replicas", "repair-or-replicate", "raft", "leases", "pre-vote", "paxos", "quorum-in-the-world", "hunt",
+		"split-brain", "github-2018", "lock", "election", "replicas", "repair-or-replicate", "correlated", "raft", "leases", "pre-vote", "paxos", "quorum-in-the-world", "hunt",
 	}},
 	{"Transactions and messages", []string{"sharding", "isolation", "two-phase", "idempotency", "queue", "backlog", "lost-log", "shop"}},
 	{"Overload", []string{"drowning", "breaker", "metastable", "dynamodb-2015", "cache", "rate-limit", "degrade", "slow-clients"}},

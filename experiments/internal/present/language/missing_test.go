@@ -39,7 +39,7 @@ func written(t *testing.T) (all []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if all = append(all, doc.Root.Get("title").Text); slices.Contains(course.Lessons, name) || name == "replicas" || name == "repair-or-replicate" {
+		if all = append(all, doc.Root.Get("title").Text); slices.Contains(course.Lessons, name) || slices.Contains([]string{"replicas", "repair-or-replicate", "correlated"}, name) {
 			all = append(all, ofCourse(doc.Root)...)
 		}
 	}
