@@ -75,22 +75,17 @@ func (in Incident) sharesSource(other Incident) bool {
 	return other.Risk == in.Risk && (in.Risk.Sources == 1 || other.Blows[0].Turn == in.Blows[0].Turn)
 }
 
-// further returns how many targets the incident takes along with its first, by a common cause or a shock.
-func (in Incident) further() (count int) {
-	if in.Risk.shock == nil && !in.Common() {
-		return 0
+// ownBlows returns those of the risk itself, which come before those of its followers.
+func (in Incident) ownBlows() []experiments.Blow {
+	if i := slices.IndexFunc(in.Blows, func(b experiments.Blow) bool { return b.Fault != in.Risk.Fault }); i >= 0 {
+		return in.Blows[:i]
 	}
-	for _, b := range in.Blows[1:] {
-		if b.Fault == in.Risk.Fault {
-			count++
-		}
-	}
-	return count
+	return in.Blows
 }
 
 // isOneLength tells whether the incident is a single blow, or only those of a shock, which end together.
 func (in Incident) isOneLength() bool {
-	return len(in.Blows) == 1 || in.Risk.shock != nil && len(in.Blows) == 1+in.further()
+	return len(in.Blows) == 1 || in.Risk.shock != nil && len(in.Blows) == len(in.ownBlows())
 }
 
 // whole returns when the incident ends, or the first of two blows with a common cause.

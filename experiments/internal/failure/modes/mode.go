@@ -138,7 +138,7 @@ func (m *Mode) Ways() (targets, parts float64) {
 func (in Incident) shockWays() (targets, parts float64) {
 	targets, parts = 1, 1
 	r, hit := in.Risk, make(map[Part]float64)
-	for _, b := range in.Blows[:1+in.further()] {
+	for _, b := range in.ownBlows() {
 		var part Part
 		if r.Parts != nil {
 			part = r.Parts[b.Turn]

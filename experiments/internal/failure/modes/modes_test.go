@@ -89,6 +89,8 @@ func TestAccelerationKeepsTheRatesOfMeetings(t *testing.T) {
 		wear + `"weibull(0.5, 20h)"}`,
 		wear + `"mixture(30%: 5s, 70%: uniform(1h, 120h))"}`,
 		wear + "exponential(60h), together: 30%}",
+		wear + "exponential(60h)}, b: {crash: db, hits: 10%, every: exponential(20h), repair: exponential(2h)}",
+		wear + `exponential(60h)}, b: {crash: db, hits: 10%, life: "uniform(1h, 30h)", repair: 2h}`,
 		wear + "exponential(90h)}, b: {crash: db.1, follows: a, chance: 10%, wait: 1h, for: 5h}",
 		wear + "exponential(50h)}, b: {kill: rolling(db), every: 1d, stagger: 20m, for: 1m}",
 		wear + `exponential(80h)}, b: {kill: db.1, every: exponential(20h), for: 2h}, c: {kill: db.2, every: "uniform(1m, 60h)", for: 1h}`,

@@ -20,6 +20,7 @@ type Risk struct {
 	Divided []*Class // the same, divided further by where the pods are; nil without shared nodes
 	Parts   []Part   // by target; nil if all have one role in one system; see SetParts
 	Stores  []uint64 // by target: a bit for each system with a state of its own that it may hit
+	Victims []int64  // by target: a number that is the same in all risks for one machine; nil if unknown
 	Choices float64  // about how many sets of targets a strike can draw; 0 if it draws none
 
 	Machines []Machine // by target; nil unless the risk hits each machine in turn, or one fixed host

@@ -13,7 +13,7 @@ import (
 type Sort struct {
 	First, Second *Risk              // Second is nil if First is alone; of many, see Table.rarest
 	Along         *experiments.Fault // see Incident.along; nil in a meeting
-	commons       int                // targets that common causes and shocks have taken along, up to countedMax
+	commons       int                // incidents with a common cause; in a meeting with a shock, its victims; up to countedMax
 	followers     string             // the unlikely faults that followed, sorted
 	part          Part               // of the targets of a risk, if it has had several blows
 	inPart        int                // so many, up to countedMax; of a shock alone, these two name its pattern
@@ -108,7 +108,9 @@ const likely = 0.25
 func (k Sort) with(all []Incident) Sort {
 	var followers []string
 	for _, in := range all {
-		k.commons = min(k.commons+in.further(), countedMax)
+		if in.Common() {
+			k.commons = min(k.commons+1, countedMax)
+		}
 		for _, b := range in.Blows[1:] {
 			if f := b.Fault; f.Chance != nil && *f.Chance < likely && !IsRescue(f) {
 				followers = append(followers, f.Name)
@@ -121,7 +123,25 @@ func (k Sort) with(all []Incident) Sort {
 	slices.Sort(followers)
 	k.followers = strings.Join(followers[:min(len(followers), countedMax)], "\n")
 	k.part, k.inPart = sharedPart(all)
+	if slices.ContainsFunc(all, func(in Incident) bool { return in.Risk.shock != nil }) {
+		k.commons = min(countVictims(all), countedMax)
+	}
 	return k
+}
+
+// countVictims counts the different targets of some incidents. With shocks, the number of the
+// incidents says little about it, and a machine that is down already adds no harm.
+func countVictims(all []Incident) int {
+	var victims []int64
+	for _, in := range all {
+		for _, b := range in.Blows {
+			if r := in.Risk; b.Fault == r.Fault && r.Victims != nil {
+				victims = append(victims, r.Victims[b.Turn%r.Targets])
+			}
+		}
+	}
+	slices.Sort(victims)
+	return len(slices.Compact(victims))
 }
 
 // ofPattern returns the sort of one incident of a shock. All that the pattern leaves to chance is left out.

@@ -72,6 +72,7 @@ func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
 	r.Classes, r.Stores = s.classesOf(r, w), make([]uint64, r.Targets)
 	for turn := range r.Targets {
 		r.Stores[turn] = storesAmong(w, reach(w, r, turn))
+		r.Victims = append(r.Victims, victimNumber(w, r, turn))
 	}
 	parts := make([]modes.Part, r.Targets)
 	for _, c := range r.Classes {
@@ -203,6 +204,15 @@ func victims(w *experiments.World, r *modes.Risk, turn int64) []nodes.ID {
 		return w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)[r.Target.Side]
 	}
 	return reach(w, r, turn)
+}
+
+// victimNumber is an entry of Risk.Victims: the identity of the first victim's host, or below 0 for a disk or a load.
+func victimNumber(w *experiments.World, r *modes.Risk, turn int64) int64 {
+	hit := victims(w, r, turn)
+	if len(hit) == 0 || r.Target.Components {
+		return -1 - turn
+	}
+	return int64(w.Cluster.Node(hit[0]).Host().ID())
 }
 
 // storesAmong has a bit for the system of each process that is not interchangeable. Systems

@@ -98,7 +98,7 @@ func (s *Stage) Adopt(other *Stage) {
 	s.remark(other.surveyed...)
 	for i, r := range s.Risks {
 		same := other.Risks[i]
-		r.Classes, r.Stores, r.Choices = same.Classes, same.Stores, same.Choices
+		r.Classes, r.Stores, r.Victims, r.Choices = same.Classes, same.Stores, same.Victims, same.Choices
 		r.SetParts(same.Parts)
 	}
 	s.completeRisks()
