@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"nines/sim"
 	"nines/sim/dist"
@@ -189,15 +190,22 @@ func (t Table) gap(factor time.Duration) string {
 	return fmt.Sprintf("most rows are %s apart, but some %s; a rate holds until the next row, so write 0 where nothing arrived", sim.FormatDuration(usual), sim.FormatDuration(longest))
 }
 
-// plain evens out the characters and blanks of a cell.
-func plain(text string) string {
-	narrow := func(r rune) rune {
+// Narrow replaces full-width letters, digits and marks by those of ASCII.
+func Narrow(text string) string {
+	if !utf8.ValidString(text) { // strings.Map would make different bytes the same
+		return text
+	}
+	return strings.Map(func(r rune) rune {
 		if '！' <= r && r <= '～' {
 			return r - '！' + '!'
 		}
 		return r
-	}
-	if text = strings.Map(narrow, text); strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+	}, text)
+}
+
+// plain evens out the characters and blanks of a cell.
+func plain(text string) string {
+	if text = Narrow(text); strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
 		text = fromChinese(text)
 	}
 	return strings.Join(strings.Fields(text), " ")

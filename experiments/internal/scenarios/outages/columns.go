@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
 )
@@ -24,7 +24,6 @@ const (
 	outageWord = `(?:outage|incident|failure|fault|downtime|down|event|alert|error|repair|故障|宕机|停机|中断|离线|事件|告警)?`
 	timeWord   = `(?:date|time|timestamp|stamp|ts|at|on|unix|epoch|utc|local|offset|日期|时间|时刻|时间戳|時間|于)`
 	nameWord   = `(?:id|name|no\.?|num|number|ip|名称?|编号|号)?`
-	minuteWord = `(?:in)?(?:mins?|分钟)` // in other tables it may be a minimum, so dist.Column does not take it for a unit
 )
 
 func names(patterns ...string) (all []*regexp.Regexp) {
@@ -36,7 +35,7 @@ func names(patterns ...string) (all []*regexp.Regexp) {
 
 // timeNames returns the pattern of names such as "start", "Outage start time" and "time_start" for some words.
 func timeNames(words string) string {
-	return timeWord + `?` + outageWord + `(?:` + words + `)` + timeWord + `*(?:` + minuteWord + `)?`
+	return timeWord + `?` + outageWord + `(?:` + words + `)` + timeWord + `*`
 }
 
 var (
@@ -55,11 +54,12 @@ var (
 		timeNames(`up|end|ended|to|until|stop|finish|finished|recover|recovered|recovery|restored?|resolved|repaired|fixed|online|backup|back|结束|恢复|修复|上线|截止|結束|恢復`),
 	)}
 	durationRole = role{"duration", "the length of an outage", names(
-		outageWord+`(?:duration|length|downtime|ttr|timetorepair|timetorecover|repairtime|时长|持续时[间长]|修复时长|耗时)(?:`+minuteWord+`)?`,
+		outageWord+`(?:duration|length|downtime|ttr|timetorepair|timetorecover|repairtime|时长|持续时[间长]|修复时长|耗时)`,
 		`down|outage|`, // with a unit, as in "hours"
 	)}
 
-	inMinutes = regexp.MustCompile(minuteWord + `$`)
+	// shortUnit ends a heading such as duration_min or START_S.
+	shortUnit = regexp.MustCompile(`(?:[-_ ](?i:(min|s|h|d))|[(\[](?i:(s|h|d))[)\]]|\p{Ll}(Min))$`)
 	ofDate    = regexp.MustCompile(`(?:date|日期)(?:utc)?$`)
 )
 
@@ -85,7 +85,7 @@ func findLayout(columns []dist.Column, o Options) (l layout, err error) {
 		o.Machine, o.Down, o.Up = "column 1", "column 2", "column 3"
 		l.doubt = "there is no heading, so the columns are read as machine, down and up; if they are not, add a heading"
 	}
-	c := &chooser{columns: columns, taken: make([]bool, len(columns))}
+	c := &chooser{columns: withShortUnits(columns), taken: make([]bool, len(columns))}
 	for _, name := range []string{o.Machine, o.Down, o.Up, o.Duration} {
 		for _, i := range c.named(name) {
 			c.taken[i] = true
@@ -113,6 +113,21 @@ func findLayout(columns []dist.Column, o Options) (l layout, err error) {
 	}
 	l.doubt += c.doubt
 	return l, nil
+}
+
+// withShortUnits adds the units that are doubtful in other tables, where min may be a minimum.
+func withShortUnits(columns []dist.Column) []dist.Column {
+	columns = slices.Clone(columns)
+	for i := range columns {
+		c := &columns[i]
+		m := shortUnit.FindStringSubmatch(c.Heading)
+		if c.Unit != 0 || m == nil {
+			continue
+		}
+		c.Unit, _ = sim.ParseDuration("1" + strings.ToLower(m[1]+m[2]+m[3])) // the pattern admits only units
+		c.Name = strings.TrimSuffix(c.Name, strings.ToLower(m[1]+m[3]))
+	}
+	return columns
 }
 
 // end returns the column that says when an outage is over.
@@ -198,9 +213,6 @@ func (c *chooser) choose(r role, name string) source {
 		c.taken[i] = true
 	}
 	s.index, s.Column = found[0], c.columns[found[0]]
-	if s.Unit == 0 && inMinutes.MatchString(s.Name) {
-		s.Unit = time.Minute
-	}
 	return s
 }
 

@@ -26,5 +26,6 @@ db1;13/02/2025 06:00;;disk
 	// db2 1h0m0s 1h10m0s
 	// db1 288h0m0s 666h0m0s
 	// outages.csv: without an end, and so taken to last until the end of the log: 1 outage (see line 4)
+	// outages.csv: outages without an end, such as that of line 4, make up most of the downtime; if their ends were only lost, fill them in
 	// outages.csv: 3 outages of 2 machines from 2025-02-01 06:00:00 to 2025-03-01 00:00:00, read from "Host", "Outage start" and "Outage end"
 }

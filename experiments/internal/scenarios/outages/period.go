@@ -187,6 +187,7 @@ func (r *reader) boundOr(usual time.Duration, key string, b bound, isDated bool)
 // clip keeps what lies in a period, and lets times count from its start. Open outages last until its end.
 func (r *reader) clip(entries []entry, p period) []entry {
 	var outside, cut, open tally
+	var ended, unended float64 // the downtime of outages with and without an end
 	kept := entries[:0]
 	for _, e := range entries {
 		isBefore := e.Down < p.from && e.Up <= p.from && !e.Open
@@ -201,12 +202,22 @@ func (r *reader) clip(entries []entry, p period) []entry {
 		case e.Down < p.from || e.Up > p.to:
 			cut.add(e)
 		}
-		e.Down, e.Up, e.Open = max(e.Down, p.from)-p.from, min(e.Up, p.to)-p.from, e.Open || e.Up > p.to
+		isCut := e.Up > p.to
+		e.Down, e.Up = max(e.Down, p.from)-p.from, min(e.Up, p.to)-p.from
+		if e.Open {
+			unended += float64(e.Up - e.Down)
+		} else {
+			ended += float64(e.Up - e.Down)
+		}
+		e.Open = e.Open || isCut
 		kept = append(kept, e)
 	}
 	r.tellOf(outside, "ignored as outside the period of `from` and `to`")
 	r.tellOf(cut, "cut to the period of `from` and `to`")
 	r.tellOf(open, "without an end, and so taken to last until the end of the log")
+	if unended > ended {
+		r.warn("outages without an end, such as that of line %d, make up most of the downtime; if their ends were only lost, fill them in", open.line)
+	}
 	return kept
 }
 

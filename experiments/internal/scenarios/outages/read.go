@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -46,7 +47,7 @@ type reader struct {
 
 	rows     []row
 	machines []string
-	index    map[string]int32 // of each name in machines
+	index    map[string]int32 // in machines, of each spelling of a name
 	log      Log
 }
 
@@ -73,6 +74,17 @@ func Read(file io.Reader, o Options) (*Log, error) {
 		return nil, fmt.Errorf("%s: %w", o.File, err)
 	}
 	return new(r.log), nil // a copy, so that the rows can be freed
+}
+
+// IsLog tells whether a file has the heading of a log. It reads only the first rows.
+func IsLog(file io.Reader) (is bool) {
+	enough := errors.New("the heading has been read")
+	r := new(reader)
+	_, _, _ = dist.Table{}.Cells(file, dist.Sheet{Words: chineseWords, IsHeading: r.isHeading, Bind: func(columns []dist.Column) error {
+		is = r.isHeading(columns)
+		return enough
+	}})
+	return is
 }
 
 // tell adds a remark to the log, unless it is empty.
@@ -155,27 +167,47 @@ func (s source) text(cells []string) string {
 	return text
 }
 
-// openWords are what people and programs write for an end that has not come.
-var openWords = strings.Fields(`- -- – — ? null nil none na n/a #n/a nan nat \n inf ongoing open active unresolved still-down down never 无 未恢复 未修复 至今 进行中`)
+var (
+	// missingWords are what people and programs write for no value.
+	missingWords = strings.Fields(`- -- – — ? null nil n/a #n/a nan nat \n #ref! #value! #div/0! #name?`)
+	// openWords are what else they write for an end that has not come.
+	openWords = strings.Fields(`na none inf ongoing open active unresolved still-down down never 无 未恢复 未修复 至今 进行中`)
+)
 
+func isOneOf(cell string, list []string) bool {
+	return slices.Contains(list, strings.ReplaceAll(strings.ToLower(cell), " ", "-"))
+}
+
+// meansOpen tells whether a cell says that an outage has no end. The error of a formula does not.
 func meansOpen(cell string) bool {
 	if cell != "" && unicode.IsDigit(rune(cell[0])) { // most cells
 		return false
 	}
-	return cell == "" || slices.Contains(openWords, strings.ReplaceAll(strings.ToLower(cell), " ", "-"))
+	isError := strings.HasPrefix(cell, "#") && cell != "#N/A"
+	return cell == "" || isOneOf(cell, openWords) || isOneOf(cell, missingWords) && !isError
 }
 
-func (r *reader) machineOf(name string) (int32, error) {
-	if i, known := r.index[name]; known {
+// wholeNumber is how programs save a number again.
+var wholeNumber = regexp.MustCompile(`^\d+[.,]0$`)
+
+func (r *reader) machineOf(cell string) (int32, error) {
+	if i, known := r.index[cell]; known {
 		return i, nil
 	}
-	if name == "" {
+	if cell == "" || isOneOf(cell, missingWords) {
 		return 0, fmt.Errorf("the outage has no machine under %v: fill it in, or remove the row", r.machine)
 	}
-	if len(name) > nameBytesMax {
+	if len(cell) > nameBytesMax {
 		return 0, fmt.Errorf("the name of a machine may have at most %d bytes: check that %v is the right column", nameBytesMax, r.machine)
 	}
-	name = strings.Clone(name) // or the whole row stays in memory
-	r.index[name], r.machines = int32(len(r.machines)), append(r.machines, name)
+	cell = strings.Clone(cell) // or the whole row stays in memory
+	name := curve.Narrow(cell)
+	if wholeNumber.MatchString(name) {
+		name = name[:len(name)-2]
+	}
+	if _, known := r.index[name]; !known {
+		r.index[name], r.machines = int32(len(r.machines)), append(r.machines, name)
+	}
+	r.index[cell] = r.index[name]
 	return r.index[name], nil
 }
