@@ -167,7 +167,7 @@ func (e *Expression) Remark(s *Scenario) string {
 	var remarks []string
 	for _, f := range s.Faults {
 		repaired, ok := f.Harm.(Repaired)
-		if !f.Target.Components || !f.Target.Each || !ok {
+		if !f.wears() || !ok {
 			continue
 		}
 		systems, _ := s.Worn(f.Target.Groups[0].Name)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/playback"
 	"nines/experiments/param"
 	"nines/sim"
 	"nines/sim/dist"
@@ -29,6 +30,7 @@ type Fault struct {
 //	life: exponential(30d), repair: 1h        over and over: it fails and is repaired
 //	every: 7d, for: 20s, stagger: 1m          a rolling release
 //	every: 1y, for: 1h, hits: 30%             a shock, which hits some of its targets
+//	replay: outages.csv                       as a log has recorded it
 //	follows: wear, wait: 30m, if: failing      somebody steps in
 type Schedule struct {
 	At    sim.Time          // the first episode begins; with Life: the first life
@@ -49,6 +51,8 @@ type Schedule struct {
 	// Repairers limits the targets of each() or each-site() that are repaired at a time. The others wait,
 	// in the order of their failures. 0: nobody waits.
 	Repairers int64
+	// Replay has the outages of each target of each() or each-site(), in the place of all other fields. It may be nil.
+	Replay *playback.Plan
 
 	Follows string            // the fault that this one follows, instead of At; empty: none
 	Wait    dist.Distribution // since that one began; nil: none
@@ -130,6 +134,9 @@ func (s *Schedule) Keys() []param.Param {
 
 // Entries prints what was said of the schedule.
 func (s *Schedule) Entries() []document.Entry {
+	if s.Replay != nil {
+		return []document.Entry{document.NewEntry("replay", s.Replay.Written)}
+	}
 	var entries []document.Entry
 	add := func(key, text string) {
 		entries = append(entries, document.NewEntry(key, document.NewText(text)))
@@ -159,6 +166,8 @@ func (s *Schedule) Entries() []document.Entry {
 // in nanoseconds; ends is false where it has none.
 func (s *Schedule) Length() (mean float64, ends bool) {
 	switch {
+	case s.Replay != nil:
+		return s.Replay.Mean, true
 	case s.Mend != nil:
 		return s.Mend.Mean(), true
 	case s.Lasts:
@@ -167,10 +176,13 @@ func (s *Schedule) Length() (mean float64, ends bool) {
 	return 0, false
 }
 
+// wears tells whether the fault gives components lives, which their systems then run themselves.
+func (f *Fault) wears() bool { return f.Target.Components && f.Target.Each && f.Replay == nil }
+
 // IsAlways tells whether the fault is in force from before the measured window
 // to its end: nothing of the run is before it, nor after it.
 func (f *Fault) IsAlways(w Window) bool {
-	if f.Target.Components && f.Target.Each {
+	if f.wears() {
 		return true // each component has a life of its own, as long as the run
 	}
 	_, ends := f.Length()
@@ -196,6 +208,8 @@ func (f *Fault) Expected(end sim.Time) float64 {
 	switch {
 	case f.Off():
 		return 0
+	case f.Replay != nil:
+		return f.Replay.Expected(end.Sub(sim.Start))
 	case f.Every != nil:
 		return 1 + span/f.Every.Mean()
 	case f.Life != nil && (ends || f.Kind.Instant):

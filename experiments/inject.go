@@ -37,8 +37,12 @@ func (w *World) inject() {
 			monkey.Release(w, f)
 			continue
 		}
+		if f.Replay != nil {
+			w.replay(f)
+			continue
+		}
 		all := w.injector(f, nil)
-		if f.Target.Components && f.Target.Each {
+		if f.wears() {
 			w.wear(f)
 			continue
 		}
@@ -56,12 +60,19 @@ func (w *World) inject() {
 }
 
 func (w *World) injector(f *Fault, only *unit) *injector {
-	e, entity := w.Engine, sim.NoEntity
-	if only != nil {
-		entity = w.entity(*only)
+	if only == nil {
+		return w.injectorAt(f, sim.NoEntity)
 	}
+	j := w.injectorAt(f, w.entity(*only))
+	j.only = only
+	return j
+}
+
+// injectorAt returns an injector whose draws and causes belong to an entity.
+func (w *World) injectorAt(f *Fault, entity uint64) *injector {
+	e := w.Engine
 	j := &injector{
-		world: w, fault: f, of: f.Name, only: only, source: e.Source("fault "+f.Name, entity),
+		world: w, fault: f, of: f.Name, source: e.Source("fault "+f.Name, entity),
 		begin: e.Kind("fault begins"), end: e.Kind("fault ends"),
 	}
 	address := sim.HashString(f.Name) ^ entity

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
@@ -44,6 +45,9 @@ func (r *running) prepareYears() error {
 	refusal := needsMessages("sweep --year", file.Scenarios()...)
 	if refusal != nil {
 		return refusal
+	}
+	if err := faultrate.CheckReplays(file.Scenarios()...); err != nil {
+		return usersFault(err)
 	}
 	if r.years.assumeRates {
 		if file, err = rates.AssumeInStudy(file, r.registry); err != nil {

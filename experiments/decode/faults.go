@@ -162,6 +162,10 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	table := slices.DeleteFunc(fault.Schedule.Keys(), func(p param.Param) bool {
 		return p.Yields && (p.Name == fault.Kind.Name || len(param.Only(fault.Harm.Params(), p.Name)) > 0)
 	})
+	if hasReplay(fault, f) {
+		d.replay(s, fault, f, table)
+		return
+	}
 	if repaired, ok := fault.Harm.(experiments.Repaired); ok {
 		table = param.Without(table, "repair")
 		repair := repaired.Repair()

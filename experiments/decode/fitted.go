@@ -81,7 +81,7 @@ func (d *decoder) suitsRecords(all *document.Node, e document.Entry, kind *exper
 	case !slices.ContainsFunc(d.oneOrMore(target), isEach):
 		d.Report(target, `with "records", each machine or disk fails by itself, so the target needs each()`, "write a target such as each(db) or each(disk)")
 	}
-	for _, p := range new(experiments.Schedule).Keys() {
+	for _, p := range append(new(experiments.Schedule).Keys(), replayKey()) {
 		isOfKind := p.Yields && (p.Name == kind.Name || len(param.Only(harm.Params(), p.Name)) > 0)
 		if other := e.Value.Get(p.Name); other != nil && !isOfKind {
 			word := d.word(&experiments.Fault{Name: e.Key.Text}, p.Name)

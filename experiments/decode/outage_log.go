@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/outages"
+	"nines/experiments/internal/scenarios/playback"
 	"nines/experiments/param"
 )
 
@@ -62,12 +63,13 @@ func (d *decoder) logOptions(n *document.Node, own ...param.Param) (o outages.Op
 
 // outageLogs remembers what was read, so that the variants and points of a study share it.
 type outageLogs struct {
-	parsed    map[string]*outages.Log // by the text of their options
-	summaries map[string]string       // by the key under which they may be stored
+	parsed    map[string]*outages.Log  // by the text of their options
+	summaries map[string]string        // by the key under which they may be stored
+	playable  map[string]*playback.Log // by the text of their options
 }
 
 func newOutageLogs() outageLogs {
-	return outageLogs{parsed: make(map[string]*outages.Log), summaries: make(map[string]string)}
+	return outageLogs{parsed: make(map[string]*outages.Log), summaries: make(map[string]string), playable: make(map[string]*playback.Log)}
 }
 
 // logSummarizer makes the text that a key needs of a log. No line of it begins with "! ".

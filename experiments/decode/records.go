@@ -26,7 +26,7 @@ func scheduleKeys() []param.Param {
 	return append(new(experiments.Schedule).Keys(), param.Param{
 		Name: recordsKey, Label: "failure records", Yields: true, Value: param.Group(new(recordsKeys), "fleet"),
 		Doc: "with each(): a log of outages, or the name of a published fleet, to which independent failures and a shock are fitted; replaces `life` and `repair`",
-	})
+	}, replayKey())
 }
 
 // recordsKeys describe the value of records, in either form.

@@ -148,7 +148,7 @@ const usualFaults = 3
 func usualMeasures(s *experiments.Scenario) []string {
 	var once []*experiments.Fault
 	for i := range s.Faults {
-		if f := &s.Faults[i]; f.Life == nil && f.Every == nil && !f.Kind.Instant && !f.IsAlways(s.Window) {
+		if f := &s.Faults[i]; f.Life == nil && f.Every == nil && f.Replay == nil && !f.Kind.Instant && !f.IsAlways(s.Window) {
 			once = append(once, f)
 		}
 	}

@@ -119,7 +119,7 @@ func episodes(f *experiments.Fault, end sim.Time) (bands []plots.Band, isFixed b
 	switch {
 	case f.Lasts && f.For == 0:
 		return nil, true
-	case f.Life != nil, f.Target.Rolling, f.Unphased:
+	case f.Life != nil, f.Replay != nil, f.Target.Rolling, f.Unphased:
 		return nil, false
 	case f.Every != nil && !fixed(f.Every, &every), f.Mend != nil && !fixed(f.Mend, &length):
 		return nil, false

@@ -15,6 +15,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -71,7 +72,7 @@ func New(file *experiments.File, o Options) (*Search, error) {
 	s := &Search{options: o}
 	goals, wrongGoal := o.goals(file, nil, year.HasRisks)
 	designs, wrongDesign := o.designs(file)
-	if err := cmp.Or(wrongGoal, wrongDesign); err != nil {
+	if err := cmp.Or(faultrate.CheckReplays(file.Scenarios()...), wrongGoal, wrongDesign); err != nil {
 		return nil, err
 	}
 	// Only the designs themselves show whether a percentage stands for two goals.

@@ -14,6 +14,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 )
@@ -101,7 +102,7 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	c := &Climb{options: o, file: file, variant: variant, limit: Limit{Variant: variant.Name, Path: path}}
 	allFaultsRare := func(s *experiments.Scenario) bool { return len(rareFaultsOf(s)) == len(s.Faults) }
 	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant}, allFaultsRare)
-	if err := cmp.Or(c.readStart(), wrongGoal); err != nil {
+	if err := cmp.Or(faultrate.CheckReplays(variant), c.readStart(), wrongGoal); err != nil {
 		return nil, err
 	}
 	c.goals, c.limit.Skipped = wanted.written, wanted.skipped

@@ -151,6 +151,8 @@ func (t *translator) hazard(f *experiments.Fault) (h stripes.Hazard, err error) 
 func unhonoured(f *experiments.Fault) string {
 	repair := repairOf(f)
 	switch {
+	case f.Replay != nil:
+		return "replay"
 	case f.Follows != "":
 		return "follows"
 	case f.Target.Rolling:

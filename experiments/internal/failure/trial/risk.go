@@ -27,6 +27,9 @@ func refuse(format string, args ...any) error { return Refusal(fmt.Sprintf(forma
 // findRisks sorts the faults into risks, lasting conditions and those that are left out.
 func (s *Stage) findRisks() error {
 	const yearsMax = 10 // of a mean repair, so that long draws still fit into the 292 years of a run
+	if err := faultrate.CheckReplays(s.Scenario); err != nil {
+		return Refusal(err.Error())
+	}
 	for _, p := range s.Scenario.Systems {
 		if r, ok := p.Options.(experiments.Restless); ok && r.Restless() != "" {
 			return refuse("no time can be skipped in system %q, because %s. Simulate the whole year: use nines run, with measure: {to: 1y} and a reduced load or none", p.Name, r.Restless())

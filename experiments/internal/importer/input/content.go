@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"regexp"
 
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
+	"nines/experiments/internal/scenarios/outages"
 	"nines/sim/charset"
 )
 
@@ -125,6 +127,9 @@ func (s *Sources) readPlain(name string, file *unpacked, mayOverride bool) (*dis
 		return f, nil
 	case len(whole) > manifests.BytesMax: // it was not parsed, so it may hold anything
 		return nil, foreign{fmt.Errorf("%s: a file of manifests or of Compose may have at most %d MiB", name, manifests.BytesMax>>20)}
+	case outages.IsLog(bytes.NewReader(whole)):
+		return nil, foreign{fmt.Errorf("%s: this file is a log of outages, which a fault of a scenario reads: to estimate a year, "+
+			"write {crash: each(db), records: {file: %[2]s, fleet: 400}}; to play the log itself, write {crash: each(db), replay: %[2]s}", name, path.Base(name))}
 	}
 	return nil, foreign{fmt.Errorf("%s: holds neither JSON traces, nor Kubernetes manifests, nor Compose services", name)}
 }

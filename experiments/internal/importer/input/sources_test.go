@@ -166,10 +166,11 @@ func TestDirectories(t *testing.T) {
 }
 
 func TestPathsThatAreRefused(t *testing.T) {
-	tree(t, map[string]string{"d/cut.json": lines(1, 1)[:30], "e/notes.txt": "hello"})
+	tree(t, map[string]string{"d/cut.json": lines(1, 1)[:30], "e/notes.txt": "hello", "f/log.csv": "node,down,up\na,1,2\n"})
 	for paths, want := range map[string]string{
 		"d":                            "cut.json: line 1: the JSON is cut off",
 		"e e/notes.txt":                "notes.txt: holds neither",
+		"f/log.csv":                    "records: {file: log.csv, fleet: 400}}; to play the log itself, write {crash: each(db), replay: log.csv}",
 		"missing":                      "missing: ",
 		"-":                            "standard input: this file is empty",
 		"https://example.invalid/?a=b": "contacts nothing",

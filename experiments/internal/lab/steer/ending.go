@@ -87,6 +87,9 @@ func (d *actionWriter) endable(e episode, f *experiments.Fault) error {
 	if e.world.Scenario.FitOf(f.Name) != nil {
 		return fmt.Errorf("fault %q takes its duration from records: wait, or edit its line", f.Name)
 	}
+	if f.Replay != nil {
+		return fmt.Errorf("fault %q replays a log, which says when it ends: wait, or edit its line", f.Name)
+	}
 	other := func(p *experiments.Episode) bool { return p.Fault == f.Name && p.From != e.From }
 	if slices.ContainsFunc(e.world.Episodes, other) {
 		return fmt.Errorf("fault %q has occurred several times, and a new duration would also change its earlier occurrences: wait, or edit its line", f.Name)
