@@ -30,6 +30,10 @@ func TestEachKeyHasALabel(t *testing.T) {
 		if k.IsMap || k.Path == "repair" && taken[[2]string{k.Table, k.Label}] == "for" {
 			continue
 		}
+		// So do these, which describe a log with the same keys.
+		if key, ok := strings.CutPrefix(k.Path, "replay."); ok && taken[[2]string{k.Table, k.Label}] == "records."+key {
+			continue
+		}
 		if other := taken[[2]string{k.Table, k.Label}]; other != "" {
 			t.Errorf("%s: %s and %s have the same label %q", k.Table, other, k.Path, k.Label)
 		}
