@@ -190,8 +190,11 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if worst := r.Modes[0]; worst.BadMinutes.Value > 0 {
 		e.Mode = &worst
 	}
-	e.remark(whole.Caveats.Without(caveat.CanCollapse, caveat.Difference)...) // uncounted reports these two
-	if r.Unknown.What != "" {                                                 // describes time that the trials did not cover
+	e.remark(whole.Caveats.WithoutPremises().Without(caveat.CanCollapse, caveat.Difference)...) // uncounted reports these two
+	if e.status(g) == Met {
+		e.remark(t.premises(g, whole)...)
+	}
+	if r.Unknown.What != "" { // describes time that the trials did not cover
 		e.remark(caveat.New(caveat.NotSimulated, nil, r.Unknown.What))
 	}
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
@@ -204,6 +207,16 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	}
 	e.caveat = t.uncounted(whole)
 	return e, err
+}
+
+// premises returns those of a design that passes g, perhaps only thanks to its zone of indifference.
+func (t *byYear) premises(g Goal, r *year.Result) caveat.List {
+	if !r.Met {
+		goal := t.study.Goal
+		t.study.Goal = g.Value - g.Slack()
+		r, t.study.Goal = t.study.Result(stats.Confidence), goal
+	}
+	return r.Caveats.Premises()
 }
 
 // uncounted returns caveats on what the year showed beyond the goals: incomplete work, data loss,
@@ -260,6 +273,9 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 		f.final = r.Hopeless()
 		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
 		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low, g.Limits()...), percent(a.High, g.Limits()...), r.Advice))
+		if f.status == Met {
+			f.caveat = f.caveat.With(t.premises(g, t.study.Result(stats.Confidence))...)
+		}
 		return f, nil
 	}
 	rule := t.study.Result(confidence).Rules[t.rule]

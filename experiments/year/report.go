@@ -44,6 +44,7 @@ func (s *Study) Result(confidence float64) *Result {
 	} else if !s.canPass() {
 		r.withholdMet(s.stage.Scenario)
 	}
+	r.Caveats = r.Caveats.With(s.premises(r)...).Ranked()
 	return r
 }
 

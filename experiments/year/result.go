@@ -58,7 +58,7 @@ type Result struct {
 
 	Differences []string `json:"differences,omitempty"` // from real products, that episodes have met
 
-	// Caveats are the Remarks and Differences as values. Fulfilled has none of its own.
+	// Caveats are the Remarks and Differences as values, and the premises of a "met". Fulfilled has none of its own.
 	Caveats caveat.List `json:"rankedCaveats,omitempty"`
 
 	Skipped      float64 `json:"skippedMinutes,omitempty"` // of all episodes, that were not simulated at the full load

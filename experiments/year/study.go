@@ -13,6 +13,7 @@ import (
 	"nines/experiments/internal/failure/ledger"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -34,6 +35,8 @@ type Study struct {
 	points   int64         // of its sweep; 1 without any
 	trials   *archive
 	taken    map[lawOf]int // from the archive
+
+	leftOut *rates.Premises // nil until a goal is met
 }
 
 // New makes a first, rough estimate, which has had no soak and so meets no goal yet. The error is a

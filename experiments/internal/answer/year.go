@@ -130,7 +130,7 @@ func (y OneYear) OnlyAllowanceExceeds(bad year.Estimate, met bool) bool {
 
 // Interrupt marks a year of a command that was stopped, and withdraws each "met".
 func (y *OneYear) Interrupt() {
-	y.Interrupted, y.Met = true, false
+	y.Interrupted, y.Met, y.Caveats = true, false, y.Caveats.WithoutPremises()
 	y.Flips, y.PossibleFlips, y.AssumedFactor, y.AssumedMargin = nil, nil, 0, 0
 	if y.Fulfilled != nil {
 		y.Fulfilled.Met = false

@@ -21,7 +21,7 @@ func laterCaveats(all caveat.List) caveat.List {
 // addTopCaveat adds the most important caveat to a figure whose title states a verdict, and returns the
 // new title and the caveat of its provenance. The caveat goes into the title if it could reverse the verdict.
 func addTopCaveat(all caveat.List, title string) (string, string) {
-	if leading, _ := all.Split(); len(leading) > 0 {
+	if leading, _ := all.Split(); leading.WithoutPremises() != nil {
 		return withFirstCaveat(title, all), ""
 	}
 	return title, withFirstCaveat("", all)

@@ -99,7 +99,7 @@ func (v curvesPage) verdictSection(first, all []curve) (s layout.Section) {
 	}
 	answers = append(v.withGaps(answers), v.shareAnswers(all)...)
 	leading := leadingCaveats(v.RankedCaveats)
-	short := slices.Concat([]layout.Block{layout.Lead(answers[0])}, notes(answers[1:]...), notes(leading.EachIn(v.Language)...))
+	short := slices.Concat([]layout.Block{layout.Lead(answers[0])}, notes(answers[1:]...), notes(append(leading.WithoutPremises().EachIn(v.Language), leading.Premises().In(v.Language))...))
 	s.Add(layout.At(layout.Summary, v.banner(leading), layout.List(answers)).Or(short...))
 	return s
 }

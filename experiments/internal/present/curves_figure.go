@@ -346,7 +346,7 @@ func (a *curvesArtist) explain(s *chart.Style, f *plots.Availability, title stri
 	}
 	if len(a.RankedCaveats) > 0 {
 		first := a.statement(s, lead.axis, a.RankedCaveats[0])
-		if leading, _ := a.RankedCaveats.Split(); statesVerdict || len(leading) > 0 {
+		if leading, _ := a.RankedCaveats.Split(); statesVerdict || leading.WithoutPremises() != nil {
 			f.Provenance.Caveat = a.inWords(s, lead.axis, first)
 		} else {
 			caption = append(caption, first)

@@ -8,6 +8,7 @@ import (
 	"nines/experiments/internal/answer"
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 )
 
@@ -82,4 +83,24 @@ func TestAMetGoalDoesNotRuleOutDataLoss(t *testing.T) {
 	}
 	r.Losses, r.Modes = 0, r.Modes[:1]
 	demandInOrder(t, visible([]byte(onScreen(r))), remark)
+}
+
+func TestAMetGoalHasItsPremisesOnTheScreenAndThePage(t *testing.T) {
+	outage := caveat.Outage{Seconds: 7200, PerYear: 0.25}
+	premises := caveat.List{caveat.OnReplicas([]string{"db"}, caveat.Wholly, outage), caveat.OnZones([]string{"a", "b"}, outage)}
+	r, src := shopReview(t)
+	r.Advice.Improved.Caveats = premises
+	demandInOrder(t, visible([]byte(onScreen(r))), "That meets the goal.", "fail independently and zones never fail", "2 h every 4 years")
+	demandInOrder(t, visible(Document(r, src).HTML()), "That meets the goal.", `replicas of "db"`, "2 h, once every 4 years", `Zones "a", "b"`)
+
+	r.Met, r.Missed, r.Advice, r.Caveats = true, false, remedy.Advice{Status: remedy.NotNeeded}, r.Caveats.With(premises...)
+	r.Qualify(src.File)
+	first, _, _ := strings.Cut(onScreen(r), "Largest cause")
+	demandInOrder(t, visible([]byte(first)), "meets its goal", "loses acknowledged data", "fail independently", "every 4 years")
+	if text := onScreen(r); strings.Count(text, "\n") > reviewLines {
+		t.Errorf("too large:\n%s", text)
+	}
+	src.Language = language.Chinese
+	demandInOrder(t, visible(Document(r, src).HTML()), "独立地发生故障", "每 4 年", "从不发生故障")
+	demandInOrder(t, premises.ProvisoIn(language.Chinese), "每 4 年完全中断 2 h")
 }

@@ -24,6 +24,9 @@ var (
 // improvedSoakPriority makes the soak behind a "met" the last thing that a full screen leaves out.
 const improvedSoakPriority layout.Priority = 1
 
+// premisesPriority is that of the full wording of what the "met" of the unchanged design rests on.
+const premisesPriority layout.Priority = 2
+
 func priorityAt(place int, first []layout.Priority) layout.Priority {
 	if place < len(first) {
 		return first[place]
@@ -74,6 +77,9 @@ func (r reviewsView) document() layout.Document {
 // failure modes and the assumptions, so it gets what matters most of them in their place.
 func (v reviewView) sections() []layout.Section {
 	verdict, modes, assumptions := v.verdictSection(reviewedCauses), v.modesSection(), v.assumptionsSection()
+	if v.caveats.Premises() != nil {
+		verdict.Blocks[0] = layout.At(premisesPriority, verdict.Blocks[0]).Or(v.verdictWithProviso())
+	}
 	verdict.Add(layout.At(layout.Detail, layout.Terms{v.firstStep(), {Label: v.say("Assumed rates"), Text: v.assumedBreakEven()}}))
 	verdict.Add(layout.At(layout.Summary).Or(layout.List(v.urgentCaveats().EachIn(v.Language))))
 	modes.Add(v.shares(v.year)...)
@@ -82,6 +88,15 @@ func (v reviewView) sections() []layout.Section {
 	ranges := layout.At(layout.Important, layout.Note(v.say("Ranges are 95% confidence intervals.")))
 	assumptions.Blocks = []layout.Block{layout.At(layout.Summary, assumptions.Blocks...).Or(unchecked, ranges)}
 	return []layout.Section{verdict, v.architectureSection(), v.adviceSection(), modes, v.capacitySection(), assumptions}
+}
+
+// verdictWithProviso is the verdict with its premises in one sentence.
+func (v reviewView) verdictWithProviso() layout.Verdict {
+	proviso := v.caveats.ProvisoIn(v.Language)
+	v.caveats = v.caveats.WithoutPremises()
+	verdict := v.verdict()
+	verdict.Text = language.Join(verdict.Text, proviso)
+	return verdict
 }
 
 // urgentCaveats returns the reasons why the real system may do worse for which the verdict has no room. They

@@ -321,10 +321,7 @@ func (v reviewView) adviceSection() layout.Section {
 		return s
 	}
 	s.Add(v.remedyCards(0)...)
-	outcome := func(soak string) layout.Block {
-		return layout.Paragraph(language.Join(v.improvement(), soak, v.status(), v.refused()))
-	}
-	s.Add(layout.At(improvedSoakPriority, outcome(v.improvedSoak())).Or(outcome("")))
+	s.Add(v.outcomeOfChanges())
 	for i, l := range a.Limits {
 		s.Add(layout.At(priorityAt(i, limitPriorities), layout.Paragraph(v.limit(l))))
 	}
@@ -345,6 +342,21 @@ func (v reviewView) adviceSection() layout.Section {
 	}
 	s.Add(differences, layout.At(layout.Detail, v.rejectedTable()))
 	return s
+}
+
+// outcomeOfChanges says what the changes achieve, and what a "met" then rests on. A terminal gets the
+// premises in one sentence, so that they push no remedy off the screen.
+func (v reviewView) outcomeOfChanges() layout.Block {
+	var premises caveat.List
+	if improved := v.review.Advice.Improved; improved != nil {
+		premises = improved.Caveats.Premises()
+	}
+	outcome := func(restsOn ...string) layout.Block {
+		return layout.Paragraph(language.Join(v.improvement(), language.Join(restsOn...), v.status(), v.refused()))
+	}
+	proviso := premises.ProvisoIn(v.Language)
+	onScreen := layout.At(improvedSoakPriority, outcome(proviso, v.improvedSoak())).Or(outcome(proviso))
+	return layout.At(layout.Summary, outcome(premises.In(v.Language), v.improvedSoak())).Or(onScreen)
 }
 
 // remedyCards returns the remedies from some place on. Where an output stops, it says how many more there are.

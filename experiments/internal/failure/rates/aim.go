@@ -45,8 +45,11 @@ func terms(selectors []experiments.Selector) (all []experiments.Selector) {
 
 // hitsAtOnce tells whether a strike of a fault hits all that a selector names. Each site of each-site() is such a selector.
 func hitsAtOnce(f experiments.Fault, one experiments.Selector) bool {
-	return one.Fixed() && !f.Target.EachMachine() && !f.Target.Rolling
+	drawsMachines := isShock(f) && f.Target.Sites == nil
+	return one.Fixed() && !f.Target.EachMachine() && !f.Target.Rolling && !drawsMachines
 }
+
+func isShock(f experiments.Fault) bool { return f.Hits != nil }
 
 // hitsPlace tells whether a selector of a fault means a site or a group of sites as a whole.
 func hitsPlace(s *experiments.Scenario, f experiments.Fault, one experiments.Selector) bool {
@@ -72,6 +75,6 @@ func Candidates(w *experiments.World, f experiments.Fault, name string) []nodes.
 
 // named returns the processes that a fault would hit now if it were aimed at a name.
 func named(w *experiments.World, f experiments.Fault, name string) []nodes.ID {
-	f.Target = experiments.Target{Groups: []experiments.Selector{{Name: name}}}
+	f.Target, f.Hits = experiments.Target{Groups: []experiments.Selector{{Name: name}}}, nil
 	return w.Targets(experiments.Blow{Fault: &f}, 0)[0]
 }

@@ -41,14 +41,14 @@ func AssumeInStudy(f *experiments.File, reg *experiments.Registry) (*experiments
 			}
 		}
 		for _, g := range points {
-			gaps[i].Machines = g.Machines
+			gaps[i].WithoutOwnRate = g.WithoutOwnRate
 			for _, site := range g.Sites {
 				gaps[i].Sites = words.Once(gaps[i].Sites, site)
 			}
 		}
 		for _, g := range points {
 			countsTwice := slices.ContainsFunc(gaps[i].Sites, func(site string) bool { return g.ratedSites[site] })
-			if countsTwice || !slices.Equal(g.Machines, gaps[i].Machines) {
+			if countsTwice || !slices.Equal(g.WithoutOwnRate, gaps[i].WithoutOwnRate) {
 				return nil, errors.New("the configurations of the study differ in which parts lack a failure rate; write the rates as faults, or use nines find --assume-rates")
 			}
 		}
@@ -121,8 +121,8 @@ func faultsFor(f *experiments.File, s *experiments.Scenario, g Gaps) *document.N
 		fault := document.NewMap(entry(faultkind.Crash, target), entry("life", rate.Life()), entry("repair", rate.Repair()), entry("assumed", "true"))
 		faults.Entries = append(faults.Entries, document.NewEntry(name, fault))
 	}
-	if len(g.Machines) > 0 {
-		add("machines", "each("+strings.Join(g.Machines, "+")+")", Machine)
+	if len(g.WithoutOwnRate) > 0 {
+		add("machines", "each("+strings.Join(g.WithoutOwnRate, "+")+")", Machine)
 	}
 	for _, site := range g.Sites {
 		rate := ofPlace(s, site)

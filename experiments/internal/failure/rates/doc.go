@@ -1,8 +1,9 @@
 // Package rates finds the parts of a scenario that have no failure rate, and gives them typical ones.
 //
-//	Missing   which machines and sites never fail
-//	Assume    adds a fault for them, marked assumed: true
-//	Assumed   lists the faults with that mark
+//	Missing      which machines and sites never fail
+//	Assume       adds a fault for them, marked assumed: true
+//	Assumed      lists the faults with that mark
+//	PremisesOf   which replicas never fail together, and which zones never fail
 //
 // The added faults are ordinary ones, so a stored scenario repeats its answer, and still says what
 // was assumed. The typical rates are guesses, not measurements.

@@ -23,22 +23,18 @@ type Gaps struct {
 	// LoneBalancers are the Machines that are the only load balancer of a system, such as web.balancer.
 	LoneBalancers []string
 
+	// WithoutOwnRate is Machines, with those that fail only in a shock. A shock comes on top of a machine's
+	// own failures, so adding one must not take the assumed ones away.
+	WithoutOwnRate []string
+
 	ratedSites map[string]bool
 }
 
 // Missing returns the parts of a scenario that no outage is aimed at.
 func Missing(s *experiments.Scenario) Gaps {
-	calm := *s
-	calm.Faults = nil
-	v := survey{World: calm.Build(sim.Options{}), rated: map[nodes.ID]bool{}, ratedSites: map[string]bool{}, providers: map[string]bool{}}
+	v := newSurvey(s)
 	defer v.Engine.Close()
-	v.findMachines()
-	for _, f := range risks(s) {
-		for _, one := range terms(f.Target.Groups) {
-			v.note(f, one)
-		}
-	}
-	g := Gaps{Sites: v.unratedSites(), Machines: v.selectors(), ratedSites: v.ratedSites}
+	g := Gaps{Sites: v.unratedSites(), Machines: v.selectors(v.hasRate), WithoutOwnRate: v.selectors(v.hasOwnRate), ratedSites: v.ratedSites}
 	for _, p := range s.Systems {
 		isAimed := func(f experiments.Fault) bool { return MayAim(v.World, f, p.Name) }
 		if s.Managed(p.Name) && !slices.ContainsFunc(risks(s), isAimed) {
@@ -57,10 +53,31 @@ func Missing(s *experiments.Scenario) Gaps {
 // host, so the processes that share it count once.
 type survey struct {
 	*experiments.World
-	machines   []nodes.ID // those of each(all), sorted
+	machines   []nodes.ID          // those of each(all), sorted
+	faults     []experiments.Fault // the World has none
 	rated      map[nodes.ID]bool
+	shocked    map[nodes.ID]bool
 	ratedSites map[string]bool
 	providers  map[string]bool
+
+	shockedNames map[string]bool // the terms of the shocks' targets
+}
+
+// newSurvey builds a world, whose engine the caller must close.
+func newSurvey(s *experiments.Scenario) *survey {
+	calm := *s
+	calm.Faults = nil
+	v := &survey{
+		World: calm.Build(sim.Options{}), faults: s.Faults, shockedNames: map[string]bool{},
+		rated: map[nodes.ID]bool{}, shocked: map[nodes.ID]bool{}, ratedSites: map[string]bool{}, providers: map[string]bool{},
+	}
+	v.findMachines()
+	for _, f := range risks(s) {
+		for _, one := range terms(f.Target.Groups) {
+			v.note(f, one)
+		}
+	}
+	return v
 }
 
 // probe is a fault that only serves to resolve names.
@@ -99,7 +116,9 @@ func (v *survey) systemOf(id nodes.ID) string {
 	return system
 }
 
-func (v *survey) hasRate(id nodes.ID) bool { return v.rated[id] || v.providers[v.systemOf(id)] }
+func (v *survey) hasOwnRate(id nodes.ID) bool { return v.rated[id] || v.providers[v.systemOf(id)] }
+
+func (v *survey) hasRate(id nodes.ID) bool { return v.hasOwnRate(id) || v.shocked[id] }
 
 // isOutage tells whether a risk says how often its targets fail.
 func isOutage(f experiments.Fault) bool {
@@ -108,16 +127,23 @@ func isOutage(f experiments.Fault) bool {
 	return !f.Target.Rolling && f.If != experiments.Calm && (crashesMachine || crashesProcess)
 }
 
+// isolates tells whether a fault cuts its target off from all others.
+func isolates(f experiments.Fault) bool { return f.Kind.Cuts && len(f.Target.Groups) == 1 }
+
 // note marks what one selector of a risk gives a rate to.
 func (v *survey) note(f experiments.Fault, one experiments.Selector) {
-	isolates := f.Kind.Cuts && len(f.Target.Groups) == 1
 	switch {
 	case f.Target.Components:
 	case hitsPlace(v.Scenario, f, one):
-		v.ratedSites[one.Name] = v.ratedSites[one.Name] || isOutage(f) || isolates
+		v.ratedSites[one.Name] = v.ratedSites[one.Name] || isOutage(f) || isolates(f)
 	case v.isProvider(f, one):
 		v.providers[one.Name] = true
 	case !isOutage(f):
+	case isShock(f):
+		v.shockedNames[one.Name] = true
+		for _, id := range Candidates(v.World, f, one.Name) {
+			v.shocked[id] = true
+		}
 	case one.Name == "" && hitsAtOnce(f, one) && len(v.machines) > 1:
 		v.ratedSites[""] = true
 	default:
@@ -177,9 +203,9 @@ func (v *survey) unratedSites() (unrated []string) {
 
 // selectors names each machine without a rate once. It prefers wide names, because these also mean
 // the machines that are added later.
-func (v *survey) selectors() (chosen []string) {
+func (v *survey) selectors(hasRate func(nodes.ID) bool) (chosen []string) {
 	covered := map[nodes.ID]bool{}
-	isDone := func(id nodes.ID) bool { return covered[id] || v.hasRate(id) }
+	isDone := func(id nodes.ID) bool { return covered[id] || hasRate(id) }
 	for _, id := range v.machines {
 		if isDone(id) {
 			continue

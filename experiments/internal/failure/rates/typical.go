@@ -32,6 +32,12 @@ func (r Rate) Life() string { return "exponential(" + r.MTBF + ")" }
 // Repair returns the value of a fault's key repair.
 func (r Rate) Repair() string { return "exponential(" + r.MTTR + ")" }
 
+// RepairTime returns the MTTR.
+func (r Rate) RepairTime() time.Duration {
+	mean, _ := sim.ParseDuration(r.MTTR) // the typical rates are valid
+	return mean
+}
+
 // ofPlace returns the rate of a site or a group of sites. A site by itself is a zone, whatever its
 // name, because the scenario does not say that its machines are spread any further.
 func ofPlace(s *experiments.Scenario, name string) Rate {

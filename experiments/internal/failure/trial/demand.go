@@ -89,6 +89,16 @@ func (s *Stage) setStage() error {
 	return nil
 }
 
+// CountedLoads returns the loads whose requests count.
+func (s *Stage) CountedLoads() (counted []experiments.Load) {
+	for i, l := range s.Scenario.Loads {
+		if s.demands[i].counted {
+			counted = append(counted, l)
+		}
+	}
+	return counted
+}
+
 // remarkOnUnreached goes by the users who ask all year.
 func (s *Stage) remarkOnUnreached() {
 	var users []experiments.Load

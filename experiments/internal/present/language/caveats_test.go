@@ -32,6 +32,9 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.ShortRuns:      {"10s", "In a longer run, a queue may keep growing."},
 	caveat.RulesNotJudged: {"year"},
 
+	caveat.IndependentReplicas: {"2.3 h", "2.6", "years", ", or only a few at once"},
+	caveat.ZonesNeverFail:      {"4 h", "12", "days"},
+
 	caveat.UnclearLossCause:  {"db", "restore time"},
 	caveat.OtherArchitecture: {"cluster-enabled", "Redis Cluster"},
 

@@ -11,6 +11,7 @@ type entry struct {
 	text      string
 	warning   string // in place of text: a clause that is also a message on standard error
 	remedy    string
+	brief     string // of a premise: in place of text and remedy, if it follows another
 }
 
 // major are the caveats that could reverse a verdict, the most important first: flaws of the model, then
@@ -142,6 +143,24 @@ var major = []entry{
 	},
 	{code: LongRun, text: "Not checked in a run this long, unless listed under expect: {rules}."},
 	{code: StoredWithAnswer, text: "{1}"},
+}
+
+// premises are what a "met" rests on. Their outage is one that stops all requests, because no trial has
+// shown how many the failure of these parts would stop.
+var premises = []entry{
+	{
+		code: IndependentReplicas, direction: Optimistic,
+		text: "The replicas of {few-names} are assumed to fail independently{4}. " +
+			"If they failed together and stopped all requests for {1}, once every {2} {3}, the goal would be missed.",
+		remedy: "To model that, give a fault the key hits or records (nines explain risks).",
+	},
+	{
+		code: ZonesNeverFail, direction: Optimistic,
+		text: "{Zone|Zones} {few-names} {is|are} assumed never to fail. " +
+			"If an outage there stopped all requests for {1}, once every {2} {3}, the goal would be missed.",
+		brief:  "{Zone|Zones} {few-names} {is|are} assumed never to fail.",
+		remedy: "Add a fault on each-site(), or use --assume-rates.",
+	},
 }
 
 // minor are the caveats that only limit the scope of a result, the most important first.
@@ -301,7 +320,7 @@ var minor = []entry{
 	{code: StoredRemark, text: "{1}"},
 }
 
-var catalog = slices.Concat(major, minor)
+var catalog = slices.Concat(major, premises, minor)
 
 // rank returns the code's position in the catalog; lower is more important. An unknown code, read from a
 // later version's results, comes last.

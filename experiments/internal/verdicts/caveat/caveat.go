@@ -24,6 +24,9 @@ type Caveat struct {
 	Direction Direction `json:"direction,omitempty"`
 	Where     []string  `json:"where,omitempty"` // the variants or configurations concerned; nil: all
 
+	// BreakEven is set for a premise: the outage that would use up what is left of the error budget.
+	BreakEven Outage `json:"breakEven,omitzero"`
+
 	// Confirms is set if the model's error can only strengthen the verdict; see List.Given.
 	Confirms bool `json:"confirmsVerdict,omitempty"`
 

@@ -48,6 +48,12 @@ const (
 	StoredWithAnswer  Code = "stored-with-answer"
 )
 
+// The premises of a "met".
+const (
+	IndependentReplicas Code = "independent-replicas"
+	ZonesNeverFail      Code = "zones-never-fail"
+)
+
 // The other caveats.
 const (
 	NotSimulated         Code = "time-not-simulated"

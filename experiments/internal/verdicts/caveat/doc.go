@@ -4,7 +4,7 @@
 // Code that detects one creates a [Caveat] with a stable [Code] and the parts concerned. A command
 // collects them in one [List], on which its text, JSON, page and figures all draw:
 //
-//	decode, run, year, find, spof ──▶ List.Ranked ──▶ Split ─┬─▶ the first paragraph: at most two
+//	decode, run, year, find, spof ──▶ List.Ranked ──▶ Split ─┬─▶ the first paragraph: at most two, and the premises of a "met"
 //	                                                         └─▶ below the table: the rest
 //
 // Sentences are made last, from the catalog's templates. A language of nines translates the template

@@ -72,8 +72,10 @@ func (l List) filter(keep func(Caveat) bool) (kept List) {
 // Across merges the lists of several variants or configurations; names[i] belongs to lists[i]. A caveat
 // that only some of them have gets their names in Where.
 func Across(names []string, lists []List) (all List) {
-	for _, l := range lists {
-		all = all.With(l...)
+	lists, ofAll := slices.Clone(lists), slices.Concat(lists...).Premises()
+	for i, l := range lists {
+		lists[i] = l.generalised(ofAll)
+		all = all.With(lists[i]...)
 	}
 	for i, c := range all {
 		var where []string
@@ -118,7 +120,7 @@ var directions = []Direction{Optimistic, "", Pessimistic}
 // Ranked returns each caveat once, the most important first. The same difference from a real product in
 // several systems becomes one caveat. It is dropped for a system that no workload reaches.
 func (l List) Ranked() (ranked List) {
-	for _, c := range List(nil).With(l...) {
+	for _, c := range List(nil).With(l.generalised(l.Premises())...) {
 		if c.Code == Difference && l.isUnreached(c) {
 			continue
 		}
@@ -142,11 +144,14 @@ func (l List) isUnreached(c Caveat) bool {
 }
 
 // Split divides a ranked list into the caveats of the first paragraph, which could overturn the
-// answer, and the rest.
+// answer or are its premises, and the rest.
 func (l List) Split() (leading, rest List) {
 	n := 0
 	for n < min(len(l), leadingMax) && l[n].mayOverturn() {
 		n++
+	}
+	if premises := l.Premises(); premises != nil {
+		return slices.Concat(l[:n], premises), l[n:].WithoutPremises()
 	}
 	return l[:n:n], l[n:]
 }

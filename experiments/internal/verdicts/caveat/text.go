@@ -159,6 +159,10 @@ func (l List) Sentences() []string { return l.sentences(english{}) }
 
 func (l List) sentences(lang Language) (sentences []string) {
 	for i, c := range l {
+		if l.isBrief(i) {
+			sentences = append(sentences, c.briefly(lang))
+			continue
+		}
 		sentences = append(sentences, c.statement(lang)...)
 		remedy := c.wording().Remedy
 		if remedy != "" && !slices.ContainsFunc(l[i+1:], func(later Caveat) bool { return later.wording().Remedy == remedy }) {
@@ -166,6 +170,17 @@ func (l List) sentences(lang Language) (sentences []string) {
 		}
 	}
 	return sentences
+}
+
+// isBrief tells whether a caveat is a premise that follows another of the same scope. One break-even outage
+// is enough for a paragraph.
+func (l List) isBrief(i int) bool {
+	return i > 0 && l[i].Code.entry().brief != "" && l[i-1:i].Premises() != nil && slices.Equal(l[i].Where, l[i-1].Where)
+}
+
+func (c Caveat) briefly(lang Language) string {
+	template := c.Code.entry().brief
+	return c.say(lang, template, c.inEnglish(template))
 }
 
 // In returns the caveats as a translated paragraph. Each sentence is translated separately, so a missing
