@@ -125,7 +125,10 @@ func systemIn(selector string) string {
 }
 
 // isAimedAt tells whether a fault hits all machines of a selector at once.
-func isAimedAt(f experiments.Fault, selector string) bool { return f.Target.Text == selector }
+// A shock does not: it spares some.
+func isAimedAt(f experiments.Fault, selector string) bool {
+	return f.Target.Text == selector && f.Hits == nil
+}
 
 // spread returns the value of a key that deals so many machines out evenly. The sites that have
 // some come first, because the first one has the leader.

@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,6 +32,8 @@ func (d design) withRatesFor(changed design) (_ design, err error) {
 		f := &d.Faults[i]
 		if part := d.loneTargetOf(f); part != "" && changed.size(part) > 1 {
 			tree = retarget(tree, f, "each("+part+")")
+		} else if escaped := d.escaping(f, changed); escaped != nil {
+			tree = widened(tree, changed.Fault(f.Name), escaped...)
 		}
 	}
 	if tree != changed.tree() {
@@ -54,7 +57,7 @@ func (d design) withBalancerRates(changed design) (_ design, err error) {
 	for _, p := range d.Systems {
 		balancer := p.Name + "." + judge.BalancerRole
 		isNew := d.size(balancer) == 0 && changed.size(balancer) > 0
-		if !isNew || !slices.Contains(rates.Missing(changed.Scenario).Machines, balancer) {
+		if !isNew || !slices.Contains(rates.Missing(changed.Scenario).WithoutOwnRate, balancer) {
 			continue
 		}
 		tree := changed.tree()
@@ -84,7 +87,7 @@ func (d design) assumesAllRates() bool {
 		return false
 	}
 	gaps := rates.Missing(d.Scenario)
-	return len(gaps.Machines)+len(gaps.Sites) == 0
+	return len(gaps.WithoutOwnRate)+len(gaps.Sites) == 0
 }
 
 // size returns how many machines a selector such as web or web.balancer has.
@@ -99,13 +102,10 @@ func (d design) size(part string) int64 {
 // Such a fault may name the whole part, or the machine. Otherwise it returns nothing.
 func (d design) loneTargetOf(f *experiments.Fault) (part string) {
 	p := d.System(systemIn(f.Target.Text))
-	if p == nil || f.Life == nil || len(f.Target.Groups) != 1 || f.Target.Groups[0].Any != nil {
+	if p == nil || f.Life == nil || f.Hits != nil || len(f.Target.Groups) != 1 || f.Target.Groups[0].Any != nil {
 		return ""
 	}
-	parts := []string{p.Name + "." + judge.BalancerRole}
-	for _, role := range p.Roles() {
-		parts = append(parts, p.Name+"."+role.Name)
-	}
+	parts := append(rolesOf(p), p.Name+"."+judge.BalancerRole)
 	part = p.Name
 	if i := slices.IndexFunc(parts, func(part string) bool { return strings.HasPrefix(f.Target.Text, part) }); i >= 0 {
 		part = parts[i]
@@ -114,6 +114,14 @@ func (d design) loneTargetOf(f *experiments.Fault) (part string) {
 		return ""
 	}
 	return part
+}
+
+// rolesOf returns a selector for each role of a system.
+func rolesOf(p *experiments.Placed) (parts []string) {
+	for _, role := range p.Roles() {
+		parts = append(parts, p.Name+"."+role.Name)
+	}
+	return parts
 }
 
 // failsAsAWhole tells whether a fault would take all machines of a system, however many it had. That
@@ -136,30 +144,37 @@ func (d design) takesAll(c *cause) bool {
 func (d design) moreSites(c *cause) []option {
 	const wanted = 3
 	own := d.ownSites()
-	if c.symptom != ofZone || len(own) >= wanted || d.Zones != nil || d.hasDistances() {
+	if c.symptom != ofZone || len(own) == 0 || len(own) >= wanted || d.Zones != nil || d.hasDistances() {
 		return nil
 	}
 	target := d.Fault(c.faults[0]).Target
 	model := target.Text
 	if target.Sites != nil && target.Sites.Name == "" && target.Sites.Any == nil { // each-site(all) covers the new sites too
-		model = c.modes[0].Site
+		model = cmp.Or(c.modes[0].Site, own[0].Name)
 	}
 	if !slices.Contains(own, experiments.Site{Name: model, Machines: 1}) {
 		return nil
 	}
 	tree := d.tree()
+	var added []string
 	for n := len(own) + 1; n <= wanted; n++ {
 		letter := string(rune('a' + n - 1))
 		site := model + "-" + letter
 		if len(model) == 1 && !d.Knows(letter) { // a and b are followed by c
 			site = letter
 		}
+		added = append(added, site)
 		tree = yamledit.With(tree, []string{"sites", site}, tree.Get("sites").Get(model))
 		for _, f := range d.Faults {
-			if written := tree.Get("faults").Get(f.Name); isAimedAt(f, model) && rates.HasRisk(&experiments.Scenario{Faults: []experiments.Fault{f}}) {
+			if written := tree.Get("faults").Get(f.Name); f.Target.Text == model && rates.HasRisk(&experiments.Scenario{Faults: []experiments.Fault{f}}) {
 				f.Name = strings.TrimSuffix(f.Name, "-"+model) + "-" + letter
 				tree = retarget(yamledit.With(tree, []string{"faults", f.Name}, written), &f, site)
 			}
+		}
+	}
+	for _, f := range d.Faults {
+		if spansSites(f, model) {
+			tree = widened(tree, &f, added...)
 		}
 	}
 	change := Change{
