@@ -16,9 +16,10 @@ const reviewLines = 20
 // What a review leaves out first if the screen is too small: the priorities of its first causes, remedies and
 // remaining limits. Further ones are only in a summary.
 var (
-	reviewedCauses   = causePriorities{2, 3, 6}
-	remedyPriorities = []layout.Priority{0, 4, 5, 7, 8}
-	limitPriorities  = []layout.Priority{1, 8}
+	reviewedCauses       = causePriorities{2, 3, 6}
+	causesBesidePremises = causePriorities{2, 5, 6}
+	remedyPriorities     = []layout.Priority{0, 4, 5, 7, 8}
+	limitPriorities      = []layout.Priority{1, 8}
 )
 
 // improvedSoakPriority makes the soak behind a "met" the last thing that a full screen leaves out.
@@ -76,7 +77,7 @@ func (r reviewsView) document() layout.Document {
 // sections returns those of nines year with the advice and the capacity. A terminal has no room for the
 // failure modes and the assumptions, so it gets what matters most of them in their place.
 func (v reviewView) sections() []layout.Section {
-	verdict, modes, assumptions := v.verdictSection(reviewedCauses), v.modesSection(), v.assumptionsSection()
+	verdict, modes, assumptions := v.verdictSection(v.causePriorities()), v.modesSection(), v.assumptionsSection()
 	if v.caveats.Premises() != nil {
 		verdict.Blocks[0] = layout.At(premisesPriority, verdict.Blocks[0]).Or(v.verdictWithProviso())
 	}
@@ -88,6 +89,15 @@ func (v reviewView) sections() []layout.Section {
 	ranges := layout.At(layout.Important, layout.Note(v.say("Ranges are 95% confidence intervals.")))
 	assumptions.Blocks = []layout.Block{layout.At(layout.Summary, assumptions.Blocks...).Or(unchecked, ranges)}
 	return []layout.Section{verdict, v.architectureSection(), v.adviceSection(), modes, v.capacitySection(), assumptions}
+}
+
+// causePriorities lets the premises of the improved design take the place of the second cause, rather than
+// that of the second remedy.
+func (v reviewView) causePriorities() causePriorities {
+	if v.improvedPremises() != nil {
+		return causesBesidePremises
+	}
+	return reviewedCauses
 }
 
 // verdictWithProviso is the verdict with its premises in one sentence.

@@ -60,6 +60,14 @@ func (v reviewView) improvement() string {
 	return language.Join(text, v.say("That probably still misses the goal."))
 }
 
+// improvedPremises returns what the improved design rests on, if that meets the goal.
+func (v reviewView) improvedPremises() caveat.List {
+	if improved := v.review.Advice.Improved; improved != nil {
+		return improved.Caveats.Premises()
+	}
+	return nil
+}
+
 // improvedSoak says how long the soak test has watched the improved design, if that meets the goal.
 func (v reviewView) improvedSoak() string {
 	if improved := v.review.Advice.Improved; improved != nil && improved.Met {
@@ -347,10 +355,7 @@ func (v reviewView) adviceSection() layout.Section {
 // outcomeOfChanges says what the changes achieve, and what a "met" then rests on. A terminal gets the
 // premises in one sentence, so that they push no remedy off the screen.
 func (v reviewView) outcomeOfChanges() layout.Block {
-	var premises caveat.List
-	if improved := v.review.Advice.Improved; improved != nil {
-		premises = improved.Caveats.Premises()
-	}
+	premises := v.improvedPremises()
 	outcome := func(restsOn ...string) layout.Block {
 		return layout.Paragraph(language.Join(v.improvement(), language.Join(restsOn...), v.status(), v.refused()))
 	}
