@@ -32,7 +32,7 @@ type Rarity struct {
 // Odds say how often an event happens in one part of a system.
 type Odds struct {
 	Chance float64 // that it happens at least once
-	Count  float64 // expected
+	Count  float64 // expected; an exact one is at the rate of the long run
 }
 
 // Computed tells whether a system of the scenario computes its measures without a run, as an hdfs with
