@@ -36,6 +36,11 @@ func (e Expression) Unit() Unit {
 	return e.Measure.Unit
 }
 
+// IsMeanLife tells whether the value is the mean of a Recovery, and no quantile.
+func (e Expression) IsMeanLife() bool {
+	return e.Measure != nil && e.Measure.Lifetime && e.Args["percentile"] == ""
+}
+
 // Quantile returns which quantile of a Recovery is meant: 0.99 for p99, and 0.5 if
 // the expression has no percentile.
 func (e Expression) Quantile() float64 {
@@ -114,7 +119,7 @@ func (e Expression) Clause(value string) string {
 		return strings.TrimSpace(e.Text + " was " + value + " " + e.Measure.Counts)
 	}
 	text := e.Measure.Clause
-	if e.Unit() == Recovery && e.Args["percentile"] == "" {
+	if e.Unit() == Recovery && e.Args["percentile"] == "" && !e.IsMeanLife() {
 		text = strings.ReplaceAll(text, "PERCENTILE", "median")
 	}
 	if value == "1" {
@@ -151,7 +156,7 @@ func (e Expression) fill(text string, pairs ...string) string {
 			word = "for " + word
 		case word != "" && a.Name == "callee" && a.Optional:
 			word = "to " + word
-		case word == "" && a.Type == ArgPercentile && e.Unit() != Recovery:
+		case word == "" && a.Type == ArgPercentile && (e.Unit() != Recovery || e.IsMeanLife()):
 			word = "mean"
 		case a.Type == ArgEvent:
 			var units string

@@ -86,6 +86,9 @@ type Measure struct {
 	// Once tells that a run has one length of time, so that a percentile is over the runs.
 	// With a percentile, Evaluate returns a Recovery.
 	Once bool
+	// Lifetime tells of a Recovery that a run has one spell, for which something has worked. Without a
+	// percentile, its value is the mean and not the median.
+	Lifetime bool
 	// Defers tells of a kind's measure that one of Registry.Measures with its name wins. So a
 	// program keeps its own measure when a kind gains one of that name.
 	Defers bool

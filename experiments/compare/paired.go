@@ -18,6 +18,9 @@ func Metrics(a, b run.Metric, first, second []experiments.Quantity, paired bool)
 	if a.Computed || b.Computed {
 		return Computed(a, b)
 	}
+	if a.Expression.IsMeanLife() {
+		return meanLives(a.Interval, b.Interval, first, second, paired)
+	}
 	test := Unpaired
 	if paired {
 		test = Paired
@@ -58,6 +61,9 @@ func blurOf(a, b run.Metric) (blur float64) {
 // affected ones, and P is McNemar's. What happens in runs is pooled over them,
 // which leaves no pairs.
 func Paired(m experiments.Expression, first, second []experiments.Quantity) stats.Comparison {
+	if m.IsMeanLife() {
+		return meanLives(meanLife(first), meanLife(second), first, second, true)
+	}
 	unit := unitOf(first)
 	if c, ok := happenings(unit, m.Quantile(), first, second); ok {
 		return c
@@ -117,6 +123,9 @@ func onlyOne(a, b []float64) (onlyFirst, onlySecond int64) {
 // Unpaired compares a measure in runs that have nothing to do with each other.
 // Of a judgement or a chance, P is Fisher's.
 func Unpaired(m experiments.Expression, first, second []experiments.Quantity) stats.Comparison {
+	if m.IsMeanLife() {
+		return meanLives(meanLife(first), meanLife(second), first, second, false)
+	}
 	unit := unitOf(first)
 	if c, ok := happenings(unit, m.Quantile(), first, second); ok {
 		return c
@@ -140,7 +149,7 @@ func happenings(unit experiments.Unit, quantile float64, first, second []experim
 	case experiments.Between:
 		return stats.RatioOfMTBF(exposed(first), exposed(second), run.Confidence), true
 	case experiments.Recovery:
-		a, b := stats.KaplanMeier(run.Lifetimes(first)...), stats.KaplanMeier(run.Lifetimes(second)...)
+		a, b := survival(first), survival(second)
 		if quantile != 0.5 {
 			return stats.Quantiles(a, b, quantile, run.Confidence), true
 		}

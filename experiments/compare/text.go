@@ -389,7 +389,16 @@ func (c *Comparison) tests() (notes []string) {
 	if c.any(hasUnit(experiments.Between)) {
 		notes = append(notes, "Times between failures are compared by the ratio B/A, pooled over all runs and unpaired. The confidence interval and p are exact (binomial) if failure rates are constant.")
 	}
-	if c.any(hasUnit(experiments.Recovery)) {
+	isCensoredMean := func(m Measure) bool { return m.Expression.IsMeanLife() && m.A.Censored+m.B.Censored > 0 }
+	if c.any(isCensoredMean) {
+		notes = append(notes, "Where a run had no outage, mean times to an outage are compared by their confidence intervals, unpaired. If one is only a lower bound, p comes from the log-rank test.")
+	}
+	isLifeQuantile := func(m Measure) bool { return m.Expression.Measure.Lifetime && !m.Expression.IsMeanLife() }
+	if c.any(isLifeQuantile) {
+		notes = append(notes, "Percentiles of the time to an outage are compared unpaired. For the median, p comes from the log-rank test, and otherwise from the two confidence intervals.")
+	}
+	isRecovery := func(m Measure) bool { return hasUnit(experiments.Recovery)(m) && !m.Expression.Measure.Lifetime }
+	if c.any(isRecovery) {
 		notes = append(notes, "Recovery times are compared by their medians, pooled over all runs and unpaired; p comes from the log-rank test. For another percentile, p comes from the two confidence intervals. If a run has several recoveries, p is never smaller than those intervals imply.")
 	}
 	return notes

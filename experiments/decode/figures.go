@@ -42,7 +42,7 @@ func (d *decoder) sketches(n *document.Node, s *draft) {
 	items := d.List(n)
 	d.hasFigures = n != nil
 	if n == nil {
-		items = usualFigures(s)
+		items = append(d.survivalCurves(s), usualFigures(s)...)
 	}
 	if len(items) > figuresMax {
 		d.Errorf(n, "%d figures are too many: at most %d", len(items), figuresMax)

@@ -20,7 +20,7 @@ type draft struct {
 	faults   int // how many there are, before the variants
 	loads    []string
 
-	expect, reference                           *document.Node
+	expect, reference, report                   *document.Node
 	chosen, axes, lockstep, skip, only, seed    *document.Node
 	replications, primary, precision, intervals *document.Node
 }
@@ -64,6 +64,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	s := d.study(f, top.study, run != nil && run.Text == "steady")
 	d.conclusion(top.conclusion)
 	s.reference, s.expect, s.faults, s.loads = top.reference, top.expect, len(keys(top.faults)), keys(top.load)
+	s.report = top.measure.Get("report")
 	d.sketches(top.figures, s)
 	if len(s.variants) == 0 {
 		f.Variants = append(f.Variants, d.variant("", tree, s.of("")))

@@ -77,6 +77,8 @@ func (p *picture) quantity(measures []experiments.Expression, mayFail bool) char
 		q.Label, q.TableLabel = p.say("Probability of no {1}", p.style.Rename(cmp.Or(event, "outage"))), "runs without "+event
 	case u == experiments.Chance && q.IsRare:
 		q.TableLabel = "share of " + q.TableLabel
+	case u == experiments.Recovery && measures[0].Measure.Lifetime:
+		q.Edge = p.style.Rename(p.say("only a lower bound is known"))
 	case u == experiments.Recovery:
 		q.Edge = p.style.Rename(p.say("no end observed"))
 	case p.Computed():

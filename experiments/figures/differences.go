@@ -118,6 +118,9 @@ func (p *picture) difference(d differing, of int) {
 	if unit == experiments.Recovery {
 		s.caption = []string{"Percentiles are pooled over all runs."}
 	}
+	if d.measures[0].IsMeanLife() { // the method says whether they are paired
+		s.caption = nil
+	}
 	if p.Computed() {
 		s.caption, s.runs, s.hasSpread = nil, 0, true
 	}

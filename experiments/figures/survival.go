@@ -24,6 +24,10 @@ func (p *picture) survival(f facet) {
 	subject := p.headline(withoutPercentile(measures))
 	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: p.say("{1}: share that lasts longer than a given time", subject)}
 	panel := plots.Panel{Label: "still ongoing after this time, %", High: 100}
+	isLife := measures[0].Measure.Lifetime
+	if isLife {
+		s.title, panel.Label = p.say("Survival until the first outage"), "runs without an outage so far, %"
+	}
 	var spells, censored int64
 	for _, point := range f.points {
 		for _, m := range measures {
@@ -42,6 +46,10 @@ func (p *picture) survival(f facet) {
 	panel.Label, panel.TableLabel = axis.Label, axis.TableLabel
 	s.methods = []method.Method{method.Named("Kaplan-Meier, log-log")}
 	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s were still ongoing when their run ended.", words.Grouped(spells), words.Grouped(censored))}
+	if isLife {
+		subject = "time"
+		s.caption = []string{p.say("{1} of {2} runs ended without an outage.", words.Grouped(censored), words.Grouped(spells))}
+	}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: subject, Panels: []plots.Panel{panel}})
 }

@@ -128,11 +128,11 @@ func (g Goal) namesFault() bool {
 }
 
 // mustHoldIndefinitely reports whether g must hold indefinitely, so that rare faults count. A probability and
-// a mean time between failures do not: they define their own time horizon.
+// a mean time between failures do not, nor does a lifetime: they define their own time horizon.
 func (g Goal) mustHoldIndefinitely() bool {
 	unit := g.Expression.Unit()
 	isProbability, isMeanTimeBetween := unit == experiments.Chance, unit == experiments.Between
-	return !g.namesFault() && !isProbability && !isMeanTimeBetween
+	return !g.namesFault() && !isProbability && !isMeanTimeBetween && !g.Expression.Measure.Lifetime
 }
 
 // available reports whether g is an availability goal: a lower bound on yield or fulfilled of whole

@@ -28,6 +28,7 @@ func All() []*experiments.Measure {
 			Doc: "Availability in the sense of the CAP theorem (Gilbert and Lynch, 2002): every request to a running machine gets a response that is not an error. " +
 				"Only requests that begin and end during the network partition are checked. A single request without such a response is a violation. A run without a violation does not prove that the system is always available."},
 		recovers(),
+		timeToOutage(),
 		timeToYield(),
 		transferred(),
 	}...))

@@ -2,7 +2,6 @@ package measures
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
@@ -71,7 +70,8 @@ func occurrenceMeasures() []*experiments.Measure {
 			Title:   "time between EVENTS",
 			Example: "mtbf(probe)",
 			Doc: "Mean time between failures. It is the total duration of all runs, divided by the number of events. If several systems can report the event, the duration counts once for each, so the result is per system. The confidence interval (chi-squared) assumes a constant event rate. " +
-				"If there was no event, only a lower bound is known." + ofRare + ofOutages + ofEvents},
+				"If there was no event, only a lower bound is known. The time after an outage that never ends, or after the loss of an array that is neither repaired nor renewed, does not count. " +
+				"There is no estimate for any other event that comes once in a run, because it would be the length of the run. For a system that is not repaired, use `time-to-outage`." + ofRare + ofOutages + ofEvents},
 		{Name: "recovery", Args: slices.Concat(eventOrOutage[:2], []experiments.Arg{Percentile}, eventOrOutage[2:]), Unit: experiments.Recovery, Whole: true, Check: checkEventOrOutage, Evaluate: recoveries, Gather: gatherHappenings,
 			Clause:  "the PERCENTILE EVENT WHEN lasted VALUE",
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
@@ -102,7 +102,7 @@ func checkEventOrOutage(s *experiments.Scenario, args experiments.Arguments) err
 	case load == event:
 		return fmt.Errorf("needs either a workload (to measure its outages) or an event of a system, but not both")
 	case s.Window.FindWarmup:
-		return fmt.Errorf("events are too rare to detect the warm-up automatically: set its length, as in warmup: 60s")
+		return checkStart(s, args)
 	case load && args["system"] != "":
 		return fmt.Errorf("outages belong to the workload, not to system %q: remove the system", args["system"])
 	case load:
@@ -225,20 +225,6 @@ func lengthsOf(all []experiments.Occurrence) (lengths []time.Duration) {
 	}
 	slices.Sort(lengths)
 	return lengths
-}
-
-// timeBetween adds up the time of each system that might have told of the
-// event: two of them are watched for twice as long as one.
-func timeBetween(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	q := experiments.Quantity{Unit: experiments.Between, Den: int64(len(happenings(o, args)))}
-	several := int64(1)
-	if args["load"] == "" {
-		several = int64(len(o.Scenario.Tellers(args["event"], args["system"])))
-	}
-	for _, w := range o.Measured(args) {
-		q.Num += several * min(int64(w.To.Sub(w.From)), (math.MaxInt64-q.Num)/several) // many systems, for centuries
-	}
-	return q
 }
 
 // recoveries follows events to the end of the run, and outages to that of the

@@ -180,13 +180,15 @@ func worstUptime(o *experiments.Observation, args experiments.Arguments) experim
 
 // found returns the outages of at least tau and k.
 func found(o *experiments.Observation, args experiments.Arguments) []measure.Outage {
-	var ops []ask.Entry
+	return measure.Outages(outageOperations(o, args), args.Span("tau"), args.Count("k"), o.Scenario.Window.To)
+}
+
+// outageOperations returns the measured operations, or enough of them to show the outages and the last failures.
+func outageOperations(o *experiments.Observation, args experiments.Arguments) []ask.Entry {
 	if w := o.Scenario.Window; o.Gathered {
-		ops = measure.Within(experiments.Gathered[*outageFilter](o, sieveOf(args)).kept, measure.Window{From: w.From, To: w.To}, 0)
-	} else {
-		ops = operations(o, args)
+		return measure.Within(experiments.Gathered[*outageFilter](o, sieveOf(args)).kept, measure.Window{From: w.From, To: w.To}, 0)
 	}
-	return measure.Outages(ops, args.Span("tau"), args.Count("k"), o.Scenario.Window.To)
+	return operations(o, args)
 }
 
 func outages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

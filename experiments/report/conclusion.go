@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -224,7 +225,9 @@ func (a *answer) compared(primary experiments.Expression) string {
 	if between := len(groups) - 2; len(groups) > namedMax || a.result.Study && between > 0 {
 		order := func(x, y level) int { return cmp.Compare(x.value, y.value) }
 		groups = []level{slices.MinFunc(groups, order), slices.MaxFunc(groups, order)}
-		rest = "; all other results lie between these two"
+		if isBound := primary.Measure.Lifetime && math.IsInf(groups[1].value, 1); !isBound {
+			rest = "; all other results lie between these two"
+		}
 	}
 	var parts []string
 	for i, g := range groups {

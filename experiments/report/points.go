@@ -223,6 +223,7 @@ func (a *answer) primary() experiments.Expression {
 		func(m run.Metric) bool { return a.isPrimary(m.Expression) },
 		func(m run.Metric) bool { return asked(m) && number(m) },
 		asked,
+		func(m run.Metric) bool { return m.Expression.Measure.Lifetime }, // it is measured only on purpose
 		func(m run.Metric) bool { return number(m) || scheduled },
 	} {
 		if i := slices.IndexFunc(metrics, fits); i >= 0 {

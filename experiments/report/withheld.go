@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/run"
@@ -22,6 +23,9 @@ func withheld(r *run.Result) (all caveat.List) {
 			if reason == "" || computed.LeavesOut(v.Scenario, m.Expression) { // its expectation has the reason
 				continue
 			}
+			if !v.Scenario.Computed() && !isWanted(v, m) {
+				continue
+			}
 			reasons, gaps[reason] = words.Once(reasons, reason), cmp.Or(gaps[reason], new(gap))
 			gaps[reason].add(m.Expression.Text, short(v))
 		}
@@ -38,6 +42,11 @@ func withheld(r *run.Result) (all caveat.List) {
 		all = append(all, c)
 	}
 	return all
+}
+
+// isWanted tells whether a scenario reports a measure by name, or expects something of it.
+func isWanted(v *run.Variant, m run.Metric) bool {
+	return m.Limits != nil || slices.ContainsFunc(v.Scenario.Asked, func(e experiments.Expression) bool { return e.Text == m.Expression.Text })
 }
 
 // gap is what is withheld for one reason. Not each of its measures need be so at each of its points.

@@ -35,7 +35,10 @@ func (stored storedMethod) restore(m *run.Metric) {
 	if stored.Computed {
 		m.Computed, m.Exact = true, stored.Exact
 	}
-	if stored.Computed && stored.Lacks != method.Data { // no run of a computed scenario has the value
+	switch {
+	case stored.Computed && stored.Lacks == method.Data: // it was withheld
+		m.Runs = 0
+	case stored.Computed: // no run of a computed scenario has the value
 		m.Runs = max(m.Runs, 1)
 	}
 }

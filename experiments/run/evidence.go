@@ -129,7 +129,9 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 		return "More --replications or nines hunt may find a violation."
 	case m.Computed:
 		return "The threshold is within the error of the computed value. More runs will not help: choose another threshold."
-	case m.Censored > 0:
+	case m.Expression.Measure.Lifetime && math.IsInf(m.Interval.High, 1) && m.Censored > 0:
+		return "Too many runs end before their first outage. A later measure.to may decide it."
+	case m.Censored > 0 && !m.Expression.Measure.Lifetime:
 		return "Some measured durations are unfinished when the run ends. A longer run or measure.drain may decide it."
 	case x.Relation == "=" && x.Tolerance == 0 && !m.Expression.Unit().Repeats():
 		return "No number of runs can prove an exact value. Use an inequality or add a tolerance."
@@ -147,6 +149,8 @@ func (v *Variant) expect(x experiments.Expectation) Expectation {
 		judged.Status, judged.Why = Undecided, why
 	} else if computed.LeavesOut(v.Scenario, x.Expression) {
 		judged.Status, judged.Why = Undecided, m.Withheld()
+	} else if v.isUnrepeated(m) {
+		judged.Status, judged.Why = Undecided, "More runs will not help."
 	} else if judged.Status = m.verdict(x); judged.Status == Undecided {
 		judged.Why = m.whyUndecided(x)
 	}

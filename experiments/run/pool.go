@@ -39,6 +39,9 @@ func (how intervals) sumUp(m experiments.Expression, runs []Run, i int) Metric {
 	switch {
 	case metric.Runs == 0:
 		metric.Interval = stats.Interval{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}.With(method.None(method.Data, "no run has a value"))
+	case m.IsMeanLife():
+		metric.Interval = stats.KaplanMeier(Lifetimes(having)...).Mean(how.confidence)
+		metric.Outlasted = 0 // a mean may be shorter than all censored lives
 	case m.Unit() == experiments.Recovery && m.Quantile() != 0.5: // a resample never reaches beyond the sample, but a tail does
 		metric.Interval = metric.pooled(having)
 	case how.bootstrap && !m.Unit().OfRuns() && metric.Runs <= bootstrapMax:

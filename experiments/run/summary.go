@@ -24,7 +24,7 @@ type Metric struct {
 	Exact      bool           // every run has the same value, and that is all there is to say
 
 	Computed bool   // the interval is not from the runs: it is Exact, sampled in another way, or Withheld
-	Caveat   string // of a computed value, or why it is not computed although the runs have seen too little
+	Caveat   string // of a computed value, or why it is not computed although the runs have seen too little, or what a lifetime assumes
 
 	Resolution float64 // by what share of itself the value of a run may be off; 0: it is exact
 
@@ -102,7 +102,8 @@ func (r *Result) Unanswered() (all []experiments.Expression) {
 	for i := range r.Variants {
 		for _, m := range r.Variants[i].Scenario.Asked {
 			known := slices.ContainsFunc(all, func(other experiments.Expression) bool { return other.Text == m.Text })
-			if !known && !r.HasValue(m) {
+			isUnrepeated := func(v Variant) bool { metric, _ := v.Metric(m.Text); return v.isUnrepeated(metric) } // which is an answer
+			if !known && !r.HasValue(m) && !slices.ContainsFunc(r.Variants, isUnrepeated) {
 				all = append(all, m)
 			}
 		}
@@ -172,6 +173,7 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 			metric.Interval = metric.Interval.With(metric.Interval.How().Qualified(DemandBiased))
 		}
 		rare.compute(&metric)
+		metric.qualifyLife(v.Scenario, runs, i)
 		metric.addResolutionError(v.Scenario)
 		metric.remark(v.Scenario, runs, i)
 		v.Metrics = append(v.Metrics, metric)

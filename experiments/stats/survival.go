@@ -253,5 +253,5 @@ func (s *Survival) longest() (l Lifetime) {
 
 // counted completes the method of an interval with what it rests on.
 func (s *Survival) counted(how method.Method) method.Method {
-	return how.After("Kaplan-Meier").Qualified(fmt.Sprintf("%d ended, %d censored", s.Ended(), s.Censored))
+	return how.After("Kaplan-Meier").Qualified(s.counts())
 }

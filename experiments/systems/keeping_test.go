@@ -35,7 +35,8 @@ measure:
   to: 20s
   report: ['yield(a+b)', 'yield(b+a, reads, during down)', 'yield(a, before down)', 'yield(b, after down)', 'yield(c, during death)', 'yield(a, before never)',
     'harvest(a, after death)', 'goodput(a+b, writes, during death)', 'latency(a+b)', 'latency(b, p99, during death)', 'latency(a, p100)', 'uptime(c)', 'worst-uptime(c, 1s)',
-    'outages(a+b, 100ms, 3)', 'downtime(a, 20ms, 2)', 'rto(a+b, down)', 'mtbf(b, 200ms, 2)', 'recovery(a, 200ms, 2)', 'recovers(a+b, 1s)',
+    'outages(a+b, 100ms, 3)', 'downtime(a, 20ms, 2)', 'rto(a+b, down)', 'mtbf(b, 200ms, 2)', 'recovery(a, 200ms, 2)', 'time-to-outage(a+b, 200ms, 2)',
+    'recovers(a+b, 1s)',
     'amplification(web, during death)', 'succeeded(cache)', 'calls(web, failed, after down)', 'messages(db)', 'hit-rate(cache, before death)',
     'amplification(web, cache, after down)', 'arrivals(web, during down)', 'time-to-yield(a+b, 200ms, after down)', 'time-to-yield(a, 99%, p50, reads, after death)', 'time-to-yield(b, after never)',
     'amount(timed-out, web, during death)', 'count(timed-out, web)', 'amount(rejected, web, after down)',

@@ -102,7 +102,7 @@ func (s *Style) brief(e experiments.Expression) (title string, omitted []experim
 	if english, _ := language.English.Brief(e); title == english && s.Language == language.Chinese {
 		title, omitted = s.Language.Measure(e), nil // only the full title has a translation
 	}
-	if e.Unit() == experiments.Recovery && e.Args["percentile"] == "" {
+	if e.Unit() == experiments.Recovery && e.Args["percentile"] == "" && !e.IsMeanLife() {
 		title = s.Language.Format("Median {1}", MidSentence(title))
 	}
 	if e.Unit() == experiments.Between {
