@@ -21,7 +21,7 @@ type role struct {
 
 // The parts of the usual names.
 const (
-	outageWord = `(?:outage|incident|failure|fault|downtime|down|event|alert|error|repair|故障|宕机|停机|中断|离线|事件|告警)?`
+	outageWord = `(?:outage|incident|problem|prob|failure|fault|downtime|down|event|alert|error|repair|故障|宕机|停机|中断|离线|事件|告警)?`
 	timeWord   = `(?:date|time|timestamp|stamp|ts|at|on|unix|epoch|utc|local|offset|日期|时间|时刻|时间戳|時間|于)`
 	nameWord   = `(?:id|name|no\.?|num|number|ip|名称?|编号|号)?`
 )
@@ -35,7 +35,7 @@ func names(patterns ...string) (all []*regexp.Regexp) {
 
 // timeNames returns the pattern of names such as "start", "Outage start time" and "time_start" for some words.
 func timeNames(words string) string {
-	return timeWord + `?` + outageWord + `(?:` + words + `)` + timeWord + `*`
+	return `(?:t|` + timeWord + `)?` + outageWord + `(?:` + words + `)` + timeWord + `*`
 }
 
 var (
@@ -45,22 +45,24 @@ var (
 		`(?:system|component|resource|asset|name|ip|ipaddress|名称)`+nameWord,
 	)}
 	downRole = role{"down", "the start of an outage", names(
-		timeNames(`start|started|begin|began|from|since|fail|failed|crash|crashed|offline|wentdown|开始|起始|发生|下线|開始`)+
-			`|down(?:at|date|ts|timestamp|utc)?|(?:outage|failure|fault|故障|宕机|停机|离线)`+timeWord+`+|宕机|timedown|timeoffailure`,
-		timeWord+`+`,
+		timeNames(`starts?|started|opened|begin|began|from|since|fail|failed|crash|crashed|offline|wentdown|开始|起始|发生|下线|開始`)+
+			`|down(?:at|date|ts|timestamp|utc)?|(?:outage|failure|fault|故障|宕机|停机|离线)`+timeWord+`+|宕机|(?:t|date|time)down|timeoffailure`,
+		`(?:created)?`+timeWord+`+|created`,
 		`down`+timeWord+`+`,
 	)}
 	upRole = role{"up", "the end of an outage", names(
-		timeNames(`up|end|ended|to|until|stop|finish|finished|recover|recovered|recovery|restored?|resolved|repaired|fixed|online|backup|back|结束|恢复|修复|上线|截止|結束|恢復`),
+		timeNames(`up|cameup|ends?|ended|closed|to|until|stop|finish|finished|recover|recovered|recovery|restored?|resolved|repair|repaired|fixed|online|backup|back|结束|恢复|修复|上线|截止|結束|恢復`),
 	)}
 	durationRole = role{"duration", "the length of an outage", names(
-		outageWord+`(?:duration|length|downtime|ttr|timetorepair|timetorecover|repairtime|时长|持续时[间长]|修复时长|耗时)`,
+		outageWord+`(?:duration|length|downtime|ttr|timetorepair|timetorecover|时长|持续时[间长]|修复时长|耗时)`,
 		`down|outage|`, // with a unit, as in "hours"
 	)}
 
 	// shortUnit ends a heading such as duration_min or START_S.
 	shortUnit = regexp.MustCompile(`(?:[-_ ](?i:(min|s|h|d))|[(\[](?i:(s|h|d))[)\]]|\p{Ll}(Min))$`)
-	ofDate    = regexp.MustCompile(`(?:date|日期)(?:utc)?$`)
+	// repairTime may be when a repair ended, or how long it took. As an end it is checked, because a length is seldom later than its start.
+	repairTime = regexp.MustCompile(`^(?:repair|recovery|恢复|修复)(?:time|时间)$`)
+	ofDate     = regexp.MustCompile(`(?:date|日期)(?:utc)?$`)
 )
 
 // chineseWords show that a heading is in GBK.
@@ -98,6 +100,8 @@ func findLayout(columns []dist.Column, o Options) (l layout, err error) {
 	}
 	if l.up.index < 0 {
 		l.duration = c.choose(durationRole, o.Duration)
+	} else if o.Up == "" && repairTime.MatchString(l.up.Name) && l.up.Unit != 0 && l.down.Unit == 0 { // date, repair time (h)
+		l.up, l.duration = l.duration, l.up
 	}
 	switch {
 	case c.err != nil:

@@ -93,7 +93,7 @@ func (r *reader) entries() ([]entry, error) {
 			up += down
 		}
 		if up < down {
-			const reversed = "the outage of %.40q ends %s before it begins: correct the row, or empty its end if the machine is still down"
+			const reversed = "the outage of %.40q ends %s before it begins: correct the row, or name the column with `duration` if it holds lengths"
 			return nil, lineError{int(row.line), fmt.Sprintf(reversed, r.machines[row.machine], sim.FormatDuration(down-up))}
 		}
 		all[i] = entry{Outage{down, up, row.machine, row.open}, row.line}

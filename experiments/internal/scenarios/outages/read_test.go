@@ -60,6 +60,8 @@ var same = []struct {
 	{name: "lengths", text: "date,time,server,downtime\n2025-01-12,06:00,a,1:30:00\n2025-01-13,06:00,b,5h 60m\n"},
 	{name: "minutes", text: "node,start (h),duration_min\na,0,90\nb,24,360\n"},
 	{name: "capitals", text: "NODE,START_S,Length (H)\nａ,0,1.5\nb,86400,6\n"},
+	{name: "repair as an end", text: "node,t_down,repair_time\na,0s,90m\nb,24h,30h\n"},
+	{name: "repair as a length", text: "node,created_at,Repair time (h)\na,2025-01-12 06:00,1.5\nb,2025-01-13 06:00,6\n"},
 	{name: "joined", text: "node,down_s,up_s\na,0,5400\nup_h,down_h,node\n30,24,b\n"},
 	{name: "Markdown", text: "| node | down | up |\n|---|---|---|\n| a | 0s | 90m |\n| b | 24h | 30h |\n"},
 	{name: "overlaps", text: "node,down_h,up_h\na,0,1\na,0.5,0.75\nb,24,30\nb,24,30\na,1,1.5\n", Options: Options{Fleet: 2}},
@@ -99,6 +101,7 @@ func TestPeriodAndRemarks(t *testing.T) {
 		{"node,down,duration\na,1,2\n", Options{}, "a 1s-3s, of 3s", "read as seconds", true},
 		{head + "a,1,2\n", Options{Unit: time.Hour}, "a 1s-2s, of 2s", "`unit: 1h` is not used", true},
 		{"node,down,up\na,2025-01-01T01:00Z,2025-01-01T02:00\n", Options{}, "a 0s-1h0m0s, of 1h0m0s", "has none, and is read as UTC", true},
+		{"node,down,up\na,1.73573E+09,1.73574E+09\n", Options{}, "a 0s-2h46m40s, of 2h46m40s", "rounded by a spreadsheet", true},
 		{"host,node,down_s,up_s\na,b,1,2\n", Options{}, "a 1s-2s, of 2s", `"host" is read as the machine`, true},
 	} {
 		l, err := read(c.text, c.Options)

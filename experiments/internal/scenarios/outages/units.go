@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"regexp"
 	"strings"
 	"time"
 
@@ -17,6 +18,9 @@ const (
 	// A spreadsheet counts days from 1900. These are its numbers for 1970, 1990 and 2050.
 	serialEpoch, serialLeast, serialMost = 25569, 32874, 54789
 )
+
+// rounded is how a spreadsheet saves a number that is too wide for its column.
+var rounded = regexp.MustCompile(`^\d[.,]\d{1,5}[eE]`)
 
 // settleUnits decides what plain numbers count, when all rows have been read.
 func (r *reader) settleUnits() error {
@@ -54,6 +58,9 @@ func (r *reader) settleTimeUnit() error {
 	switch {
 	case isUnix && isUnsaid:
 		s.unit = unix
+		if rounded.MatchString(s.first.text) {
+			r.warn("%v has been rounded by a spreadsheet, and may be wrong by hours; use the original file", s.first)
+		}
 	case isSerial && r.Unit == day:
 		s.unit, s.epoch = day, serialEpoch
 	case isSerial && hasFractions && isUnsaid:
