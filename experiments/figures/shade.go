@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -119,6 +120,8 @@ func episodes(f *experiments.Fault, end sim.Time) (bands []plots.Band, isFixed b
 	switch {
 	case f.Lasts && f.For == 0:
 		return nil, true
+	case f.Replay != nil && f.Replay.ByName:
+		return recordedEpisodes(f, end), true
 	case f.Life != nil, f.Replay != nil, f.Target.Rolling, f.Unphased:
 		return nil, false
 	case f.Every != nil && !fixed(f.Every, &every), f.Mend != nil && !fixed(f.Mend, &length):
@@ -142,4 +145,26 @@ func episodes(f *experiments.Fault, end sim.Time) (bands []plots.Band, isFixed b
 		}
 	}
 	return bands, true
+}
+
+// recordedEpisodes returns when any target of a replayed log is down, until the end of the run.
+func recordedEpisodes(f *experiments.Fault, end sim.Time) (bands []plots.Band) {
+	var all []plots.Band
+	length := end.Sub(sim.Start)
+	for _, m := range f.Replay.Machines {
+		for _, o := range m.Outages {
+			if o.Down < length {
+				all = append(all, plots.Band{Name: f.Name, From: o.Down, To: min(o.Up, length)})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b plots.Band) int { return cmp.Compare(a.From, b.From) })
+	for _, next := range all {
+		if last := len(bands) - 1; last >= 0 && next.From <= bands[last].To {
+			bands[last].To = max(bands[last].To, next.To)
+		} else {
+			bands = append(bands, next)
+		}
+	}
+	return bands[:min(len(bands), bandsMax)]
 }
