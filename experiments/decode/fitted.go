@@ -35,9 +35,12 @@ func (d *decoder) fittedFaults(s *experiments.Scenario, n *document.Node) {
 			expanded.Entries = append(expanded.Entries, e)
 			continue
 		}
-		d.named.faults = words.Once(d.named.faults, e.Key.Text+fleet.ShockSuffix) // a wrong fit is no reason to call it unknown
 		suits, r := d.suitsRecords(n, e, kind), d.records(e.Value.Get(recordsKey))
-		if suits && r.Fit != nil {
+		isRight := suits && r.Fit != nil
+		if !isRight || r.modelOf(d.period).HasShock() { // a wrong fit is no reason to call its shock unknown
+			d.named.faults = words.Once(d.named.faults, e.Key.Text+fleet.ShockSuffix)
+		}
+		if isRight {
 			expanded.Entries = append(expanded.Entries, d.expand(e, kind, r.modelOf(d.period))...)
 			fitted[e.Key.Text] = r
 		}

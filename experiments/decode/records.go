@@ -179,6 +179,7 @@ func (d *decoder) halves(s *experiments.Scenario, tree *document.Node) {
 	if d.period != wholeLog || !slices.ContainsFunc(s.Fits, hasHalves) {
 		return
 	}
+	tree = course.With(tree, "measure.report", nil) // it may name a shock that a half lacks
 	for _, half := range []period{firstHalf, secondHalf} {
 		s.Halves = append(s.Halves, func() (*experiments.Scenario, error) {
 			again := d.another()

@@ -164,6 +164,17 @@ func TestWrongRecordsGetOneError(t *testing.T) {
 	}
 }
 
+func TestOnlyAShockThatExistsCanBeNamed(t *testing.T) {
+	const fault = "{crash: each(db), records: {file: log.csv, fleet: 10}}\n  after: {pause: db, follows: wear-shock, for: 1s}"
+	if _, err := withRecords(tenMachines(""), fault); err != nil {
+		t.Error(err)
+	}
+	_, err := withRecords("machine,down (h),up (h)\na,0,4\nb,996,1000\n", fault)
+	if err == nil || !strings.Contains(err.Error(), `"wear-shock"`) {
+		t.Errorf("a log without a shock gives %v", err)
+	}
+}
+
 // purge is a fault of a user's program that has a key of that name.
 type purge struct {
 	experiments.Strikes

@@ -87,6 +87,11 @@ func (d *decoder) tolerateMeasure(s *experiments.Scenario, e *experiments.Expres
 func (d *decoder) measureAsStored(s *experiments.Scenario, texts []string) error {
 	tree := s.Resolved
 	d.named = names{keys(tree.Get("sites")), keys(tree.Get("systems")), keys(tree.Get("load")), keys(tree.Get("faults"))}
+	for _, fit := range s.Fits {
+		if fit.Shock != "" {
+			d.named.faults = append(d.named.faults, fit.Shock)
+		}
+	}
 	if len(s.Loads) != len(d.named.loads) {
 		return d.stored.refused.Err()
 	}

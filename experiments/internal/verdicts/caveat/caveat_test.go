@@ -26,7 +26,7 @@ func TestCatalog(t *testing.T) {
 	}
 	listedAt := 0
 	for i, code := range caveat.Codes() {
-		c := caveat.About(code, "db", "one.", "two.", "three.", "four.")
+		c := caveat.About(code, "db", "one.", "two.", "three.", "four.", "five.", "six.")
 		if text := c.String(); text == "" || strings.ContainsAny(text, "{}") || slices.Index(caveat.Codes(), code) != i {
 			t.Errorf("%s is listed twice, or says %q", code, text)
 		}
