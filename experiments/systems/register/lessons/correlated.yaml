@@ -1,5 +1,5 @@
 title: What are the fourth and fifth replica worth?
-conclusion: "On recorded failures, availability was {three: yield(users)} with three replicas, {four: yield(users)} with four and {five: yield(users)} with five. If the same machines failed independently, five gave {five-independent: yield(users)}."
+conclusion: "On recorded failures, three replicas served {three: yield(users)} of the requests, four {four: yield(users)} and five {five: yield(users)}. With independent failures, five served {five-independent: yield(users)}."
 lesson: |
   A store is available while a majority of its replicas is up. Here its machines
   fail like those of a cluster at Los Alamos: every 22 days, for 2.3 hours. A
