@@ -14,6 +14,6 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.Lessons))
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
-	// [cap sessions]
+	// [cap correlated sessions]
 	// [majority messages partition rowa skew unit]
 }
