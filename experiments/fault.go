@@ -89,7 +89,7 @@ func (s *Schedule) related() []param.Param {
 	return []param.Param{
 		{Name: "together", Label: "common-cause share", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures), or with each-site() a second site; the two are repaired separately"},
 		{Name: "hits", Label: "share hit by a shock", Yields: true, Value: param.Maybe(&s.Hits, param.Share),
-			Doc: "the probability that an occurrence strikes each machine or disk of the target, or with each-site() each whole site; those that it strikes fail together and are repaired together (a common shock); default: 100%"},
+			Doc: "the probability that an occurrence strikes each machine or disk of the target, or with each-site() each whole site; those that it strikes fail together and are repaired together (a common shock); without it, the fault strikes its target as a whole"},
 		{Name: "stagger", Label: "time between machines", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
 		{Name: "follows", Label: "triggering fault", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
 		{Name: "wait", Label: "delay after the trigger", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},

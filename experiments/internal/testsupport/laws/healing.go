@@ -47,8 +47,19 @@ func (s *Suite) finiteFaults(text string, settings []string) (blows []finiteFaul
 				blows = append(blows, b)
 			}
 		}
+		if b := shockOf(kind.Name); s.full && slices.Contains(shockFaults, kind.Name) && s.try(text, append(slices.Clip(settings), b.setting(time.Second))...).err == nil {
+			blows = append(blows, b)
+		}
 	}
 	return blows
+}
+
+// shockFaults are also tried with the key hits.
+var shockFaults = []string{"crash", "pause", "partition"}
+
+// shockOf returns a fault that strikes most machines of the system.
+func shockOf(kind string) finiteFault {
+	return finiteFault{kind + " of most of " + store, []document.Entry{document.NewEntry(kind, parse(store)), document.NewEntry("hits", parse("70%"))}}
 }
 
 // unfinished returns the measures by which a kind tells of work that it has accepted and not
