@@ -27,7 +27,7 @@ func TestEachKeyHasALabel(t *testing.T) {
 			t.Errorf("%s: %s needs a Label: %q is unclear on an axis", k.Table, k.Path, k.Label)
 		}
 		// These two exclude each other, and both say how long a fault lasts.
-		if k.IsMap || k.Path == "repair" && taken[[2]string{k.Table, k.Label}] == "for" {
+		if k.IsMap || k.Path == "repair.time" && taken[[2]string{k.Table, k.Label}] == "for" {
 			continue
 		}
 		// So do these, which describe a log with the same keys.
