@@ -189,6 +189,32 @@ func TestStripesAgreeWithMessages(t *testing.T) {
 	}
 }
 
+// A shock means the same to stripes as to the protocol, also where it starts repairs.
+func TestStripesAgreeWithMessagesUnderShocks(t *testing.T) {
+	if !scenariotest.Long() {
+		t.Skip("it simulates years of heartbeats: NINES_LONG=1")
+	}
+	const runs = 20
+	const fleet = `
+sites: {front: 1, a: 3, b: 3, c: 3, d: 3, e: 3, f: 3}
+systems:
+  fs: {kind: hdfs, fidelity: counters, machines: {a: 3, b: 3, c: 3, d: 3, e: 3, f: 3}, namenodes: {front: 1}, erasure: {data: 3, parity: 2},
+       disks: 2, files: 100, size: 3MiB, heartbeat: 60s, recheck: 300s}
+faults: {shock: {%s, every: exponential(6h), repair: 1h}}
+measure: {to: 150h}
+`
+	for _, shock := range []string{"crash: fs.datanode, hits: 25%", "crash: each-site(fs.datanode), hits: 30%", "fail: disk, hits: 10%"} {
+		text := fmt.Sprintf(fleet, shock)
+		r, counted := follow(t, fleetOf(t, text), 1), countPlainly(t, text, runs)
+		for _, c := range []comparison{{"unreadable", r.Unreadable, counted.Unreadable}, {"degraded", r.Degraded, counted.Degraded}, {"losses", r.Losses, counted.Losses}} {
+			t.Logf("%s, %s: stripes give %+v, and messages %v", shock, c.name, c.got, c.want)
+			if c.got.Low > c.want.High || c.got.High < c.want.Low {
+				t.Errorf("%s: the intervals of %s do not overlap", shock, c.name)
+			}
+		}
+	}
+}
+
 type comparison struct {
 	name string
 	got  stripes.Estimate

@@ -77,6 +77,11 @@ func closedForms() []closedForm {
 		{"RS(10,4) at random on 100 racks", []string{static, brief, racks, rs104, "sites={rack: {racks: 100, machines: 10}}", "systems.fs.placement=random"}, unreadable, 9.56e-10, 0.001},
 		{"bursts", []string{static, brief, rs104, thousand, `faults.b={crash: "random(20, fs.datanode)", every: exponential(90d), repair: 1h}`}, unreadable, 1.6192e-09, 0},
 		{"a write needs 8 of 10", []string{monthly, "sites={rack: 10}", "systems.fs.erasure={data: 6, parity: 3, write: 8}"}, unwritable, 1.9658e-05, 0.0001},
+		// Shocks: a mixture of such tails, over the number of shocks in force.
+		{"shocks of machines", []string{static, rs63, "faults.a={crash: fs.datanode, hits: 1%, every: exponential(30d), for: 1h}"}, unreadable, 1.69643e-09, 0},
+		{"shocks of racks", []string{static, "faults.a={crash: each-site(fs.datanode), hits: 1%, every: exponential(30d), for: 1h}"}, unreadable, 1.39078e-07, 0},
+		{"shocks that never overlap", []string{static, thousand, "faults.a={partition: fs.datanode, hits: 20%, mtbf: 10h, for: 2h}"}, unreadable, 0.2 * 0.2 * 0.2 / 6, 0},
+		{"shocks of disks", []string{"systems.fs.disks=12", "faults.a={fail: disk, hits: 0.001%, every: exponential(87660h), for: 2d}"}, losses, 1e-16 / secondsPerYear, 0},
 		// All further faults must come before the first fragment is rebuilt: the leading term.
 		{"three replicas, repaired", []string{long}, unreadable, 2.7035e-13, 0.003},
 		{"RS(6,3), repaired", []string{long, rs63}, unreadable, 8.4318e-16, 0.008},
@@ -98,7 +103,7 @@ func (c *closedForm) isCoveredBy(e stripes.Estimate) bool {
 // as often as they promise, within chance.
 func TestStripesMatchClosedForms(t *testing.T) {
 	if !scenariotest.Long() {
-		t.Skip("it makes 150 estimates: NINES_LONG=1")
+		t.Skip("it makes 190 estimates: NINES_LONG=1")
 	}
 	const seeds, meanErrorMax, coverageMin = 10, 0.05, 128.0 / 140
 	covered, forms := 0, closedForms()
@@ -131,7 +136,7 @@ func TestStripesMatchClosedForms(t *testing.T) {
 func TestStripesMatchSomeClosedForms(t *testing.T) {
 	const errorMax = 0.25
 	forms := closedForms()
-	for _, name := range []string{"LRC(12,2,2)", "RS(10,4) at random on 100 racks", "three replicas, repaired", "rebuilt after an hour"} {
+	for _, name := range []string{"LRC(12,2,2)", "RS(10,4) at random on 100 racks", "three replicas, repaired", "rebuilt after an hour", "shocks of racks", "shocks of disks"} {
 		c := forms[slices.IndexFunc(forms, func(c closedForm) bool { return c.name == name })]
 		got := c.of(follow(t, fleetOf(t, fleet, c.settings...), 1))
 		if math.Abs(got.Value/c.value-1) > errorMax {
@@ -240,6 +245,7 @@ func TestStripesRefuseByName(t *testing.T) {
 		"faults.a={partition: [rack1, rack2], mtbf: 30d, mttr: 1h}":                     "only the one group",
 		"faults.a={fail: disk1, mtbf: 30d, mttr: 1h}":                                   "each(disk)",
 		"faults.a={fail: each(disk), mtbf: 9y, repair: {time: 1d, delivery: 1d}}":       "`repair.delivery`",
+		"faults.a={fail: disk1+disk2, hits: 5%, mtbf: 9y, mttr: 1d}":                    "all disks with `hits`",
 		"faults.a={fail: each(disk), mtbf: 9y, repair: {time: 1d, discipline: serial}}": "`repair.discipline`",
 	} {
 		_, err := hdfs.FleetOf(scenariotest.Decode(t, systems.Builtin(), fleet, setting).Variants[0], "fs")

@@ -79,7 +79,8 @@ func (o *options) shock(s *experiments.Scenario, f *experiments.Fault, system st
 	case f.Life != nil:
 		k.First, k.Gap = f.Life, f.Life
 	case f.Unphased && f.Periodic():
-		k.First, k.Gap, k.Overlaps = dist.Uniform(0, time.Duration(dist.Saturate(f.Every.Mean()))), f.Every, true
+		phase := dist.InUnit(dist.Uniform(0, f.Every.Mean()/float64(time.Second)), time.Second) // the period may exceed the clock
+		k.First, k.Gap, k.Overlaps = phase, f.Every, true
 	case f.Unphased:
 		k.First, k.Gap, k.Overlaps = f.Every, f.Every, true
 	default:

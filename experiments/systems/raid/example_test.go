@@ -15,5 +15,5 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
 	// [disk-seek durability parity-disk raid]
-	// [disk mlec-sim mttdl raid-io rare-loss]
+	// [disk disk-shocks mlec-sim mttdl raid-io rare-loss]
 }

@@ -74,6 +74,31 @@ func TestBurstsThatOverlapArePoisson(t *testing.T) {
 	}
 }
 
+func TestUnwritableUnderShocksEqualsTheSumOverAllSets(t *testing.T) {
+	each := slices.Collect(slices.Chunk([]int{0, 1, 2, 3, 4, 5}, 1))
+	racks, disks := hazardOf(Silences, 9, []int{0, 1}, []int{2, 3}), hazardOf(FailsDisk, 4, each...)
+	racks.Hits, disks.Hits = 0.3, 0.5
+	got := sixMachines(2, racks, disks).unwritable()
+
+	want := 0.0
+	for _, ofRacks := range [][2]float64{{0.9, 0}, {0.1, 0.3}} { // the share of the time, and the chance of a unit
+		for _, ofDisks := range [][2]float64{{0.8, 0}, {0.2, 0.5 * 0.5}} {
+			sets := downSets{0: 1}.or(ofRacks[1], 0b11).or(ofRacks[1], 0b1100)
+			for node := range 6 {
+				sets = sets.or(ofDisks[1], 1<<node)
+			}
+			for down, chance := range sets {
+				if bits.OnesCount(uint(down)) > 2 {
+					want += ofRacks[0] * ofDisks[0] * chance
+				}
+			}
+		}
+	}
+	if !got.Exact || math.Abs(got.Value/want-1) > 1e-12 {
+		t.Errorf("got %+v, want exactly %v", got, want)
+	}
+}
+
 func TestUnitsThatCrossGiveNoUnwritable(t *testing.T) {
 	got := sixMachines(1, hazardOf(Silences, 9, []int{0, 1}), hazardOf(Silences, 9, []int{1, 2})).unwritable()
 	if got.Withheld == "" {
