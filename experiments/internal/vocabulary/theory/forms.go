@@ -294,7 +294,8 @@ func ofArray(s subject) form {
 		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)" // seek, half a rotation at 7,200 rpm, transfer
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
-	disksFail := s.traits.Disk == faultkind.DiskFailed && s.failsAndRepairs()
+	hasShock := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Hits != nil })
+	disksFail := s.traits.Disk == faultkind.DiskFailed && s.failsAndRepairs() && !hasShock
 	oneHardDisk := s.setting("disk").Text == "hdd" && s.setting("disks").Text == "1"
 	seeks := oneHardDisk && s.setting("order").Text == "keys" && len(s.Faults) == 0 // keys: random access, not sequential
 	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")
