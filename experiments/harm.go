@@ -1,6 +1,8 @@
 package experiments
 
 import (
+	"fmt"
+
 	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/param"
 	"nines/nodes"
@@ -100,10 +102,18 @@ func (r *Repair) Params() []param.Param {
 		{Name: "discipline", Label: "repair discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
 				"tolerates m failed disks, serial repair makes data loss about m! times as likely if repair times are exponential. With a fixed repair time, it makes little difference"},
-		{Name: "repairers", Label: "repairers", Value: param.Int(&r.Repairers, 1, 1), Doc: "how many disks of an array are repaired at a time; 1 is the same as `discipline: serial`; default: all"},
+		{Name: "repairers", Label: "repairers", Value: param.Int(&r.Repairers, 1, 255), Doc: "how many disks of an array or a DataNode are repaired at a time; 1 is the same as `discipline: serial`; default: all"},
 		{Name: "delivery", Label: "spare delivery time", Value: param.Times(&r.Delivery),
 			Doc: "how long a new spare takes to arrive after a failure; default: no wait if `time` is set; otherwise no disk is delivered"},
 	}
+}
+
+// AtOnce returns how many components of an array are repaired at a time; 0 if all are.
+func (r *Repair) AtOnce() int64 {
+	if r.Serial {
+		return 1
+	}
+	return r.Repairers
 }
 
 // String says how components are repaired: it is worth orders of magnitude, and
@@ -116,6 +126,8 @@ func (r *Repair) String() string {
 		return "no repair"
 	case r.Serial:
 		return "serial repair"
+	case r.Repairers > 1:
+		return fmt.Sprintf("%d repairs at a time", r.Repairers)
 	}
 	return "parallel repair"
 }

@@ -14,12 +14,19 @@ func (d *decoder) wearing(s *experiments.Scenario, fault *experiments.Fault, f *
 	t, target := fault.Target, f.Get(fault.Kind.Name)
 	_, strikes := fault.Harm.(experiments.Strikes)
 	repaired, _ := fault.Harm.(experiments.Repaired)
+	hasCrew := repaired != nil && repaired.Repair().Repairers > 1
 	switch {
 	case !t.Components:
 	case !t.Each:
 		if repaired != nil && (repaired.Repair().Delivery != nil || repaired.Repair().Serial) {
 			d.Errorf(f.Get("repair"), "`discipline` and `delivery` apply only to a target with each(), where repairs can queue")
+		} else if hasCrew {
+			d.Report(f.Get("repair"), "repairs can queue only if each target fails by itself", "use the target each(disk), without `hits`")
 		}
+	case hasCrew && repaired.Repair().Serial:
+		d.Errorf(f.Get("repair"), "serial repair has only one repairer")
+	case hasCrew && repaired.Repair().Time == nil:
+		d.Errorf(f.Get("repair"), "several `repairers` need a repair `time`, because an array rebuilds one disk at a time")
 	case strikes:
 		d.Errorf(target, "each() of components, such as disks, works only with the fault `fail`")
 	case f.Get("life") == nil:

@@ -92,11 +92,11 @@ func (s *system) Fail(number int64) (restore func()) {
 	}
 }
 
-// Wear gives each disk a life of its own. With serial repair, each DataNode gets one new disk at a time.
+// Wear gives each disk a life of its own. If repairers are limited, each DataNode has its own.
 func (s *system) Wear(life dist.Distribution, repair *experiments.Repair) (effect func() string) {
 	e, failed := s.world.Engine, 0
 	source, kind := e.Source("wear of "+s.name, sim.NoEntity), e.Kind("wear")
-	busy := make(map[nodes.ID]sim.Time)
+	free := make(map[nodes.ID][]sim.Time) // by DataNode: from when on each repairer is, in order
 	var live func(number int64, nth uint64)
 	live = func(number int64, nth uint64) {
 		draw := func(purpose string, d dist.Distribution) time.Duration {
@@ -116,11 +116,15 @@ func (s *system) Wear(life dist.Distribution, repair *experiments.Repair) (effec
 				return
 			}
 			begins := e.Now().Add(draw("disk.delivery", repair.Delivery))
-			if repair.Serial {
-				begins = max(begins, busy[s.Owner(number)])
+			crew, limit := free[s.Owner(number)], repair.AtOnce()
+			if limit > 0 && int64(len(crew)) == limit {
+				begins, crew = max(begins, crew[0]), crew[1:]
 			}
-			busy[s.Owner(number)] = begins.Add(draw("disk.repair", repair.Time))
-			at(busy[s.Owner(number)], func() {
+			ends := begins.Add(draw("disk.repair", repair.Time))
+			if limit > 0 {
+				free[s.Owner(number)] = slices.Sorted(slices.Values(append(crew, ends)))
+			}
+			at(ends, func() {
 				restore()
 				live(number, nth+1)
 			})

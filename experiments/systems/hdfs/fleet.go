@@ -167,7 +167,7 @@ func unhonoured(f *experiments.Fault) string {
 		return "at"
 	case repair.Serial:
 		return "repair.discipline"
-	case f.Repairers > 0:
+	case f.Repairers > 0 || repair.Repairers > 0:
 		return "repair.repairers"
 	case repair.Delivery != nil:
 		return "repair.delivery"

@@ -17,7 +17,7 @@ type chain struct {
 	disks, tolerates int64
 	mttf, mttr       float64 // ns; 0 if disks do not wear
 	unreadable       float64 // the chance of a read error when no redundancy is left
-	discipline       durability.Discipline
+	repairers        int64   // 0: as many as there are worn disks
 	shocks           []durability.Shock
 	groups           int64 // of an array
 	arrays           int64
@@ -53,15 +53,12 @@ func (o *options) chain(why causes) (chain, error) {
 	l, repair := o.layout(), why.repair()
 	groups := l.Groups()
 	c := chain{
-		disks: int64(len(groups[0])), tolerates: l.Tolerates(), shocks: why.shocks,
+		disks: int64(len(groups[0])), tolerates: l.Tolerates(), repairers: repair.AtOnce(), shocks: why.shocks,
 		groups: int64(len(groups)), arrays: o.arrays, renewed: o.renew,
 	}
 	c.unreadable = dist.ChanceOf(float64(float64(c.disks-c.tolerates) * dist.HazardOf(o.unreadableDisk())))
-	if repair.Serial {
-		c.discipline = durability.Serial
-	}
 	hasMemory := why.wear != nil && !(dist.IsExponential(why.wear.Life) && dist.IsExponential(why.wear.Mend))
-	waits := repair.Delivery != nil || c.discipline == durability.Serial && c.groups > 1
+	waits := repair.Delivery != nil || c.repairers > 0 && c.groups > 1
 	switch {
 	case o.LocalGroups > 0:
 		return c, errors.New("the exact Markov chain only counts the failed disks, but with `groups` it matters which disks fail")
@@ -169,8 +166,8 @@ func (c chain) moves(s state) (all []move) {
 
 // repairing returns the rate at which one of so many worn disks comes back.
 func (c chain) repairing(worn int64) float64 {
-	if c.discipline == durability.Serial {
-		worn = 1
+	if c.repairers > 0 {
+		worn = min(worn, c.repairers)
 	}
 	return float64(worn) / c.mttr
 }

@@ -21,7 +21,7 @@ func (o *options) Exact(s *experiments.Scenario, p *experiments.Placed) (forms [
 	if err != nil {
 		return nil
 	}
-	source := "exact solution of the birth–death chain (Patterson, Gibson and Katz 1988), " + c.discipline.String() + " repair"
+	source := "exact solution of the birth–death chain (Patterson, Gibson and Katz 1988), " + why.repair().String()
 	if c.shocks != nil {
 		source = "exact solution of the Markov chain with binomial shocks"
 	}

@@ -104,7 +104,7 @@ func (o *options) mission(s *experiments.Scenario) durability.Options {
 
 // wearOut gives the disks of a mission lifetimes and repairs.
 func wearOut(m *durability.Options, life dist.Distribution, repair *experiments.Repair, fillTime time.Duration) {
-	m.Life, m.Repair, m.Delivery = life, repair.Time, repair.Delivery
+	m.Life, m.Repair, m.Delivery, m.Repairers = life, repair.Time, repair.Delivery, repair.Repairers
 	if m.Spares > 0 || repair.Delivery != nil {
 		m.Rebuild = fillTime
 	}

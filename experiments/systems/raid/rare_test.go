@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/run"
+	"nines/sim/tier"
 )
 
 const (
@@ -93,6 +94,23 @@ func TestIntervalsOfSamplingCover(t *testing.T) {
 		}
 		if covered < 276 || covered > 294 {
 			t.Errorf("%s: %d of 300 intervals cover, want 92 to 98 %%", row.array, covered)
+		}
+	}
+}
+
+// The chance comes from the birth–death chain with the repair rate min(i, 2)/MTTR, solved apart.
+func TestTwoRepairers(t *testing.T) {
+	const want = 0.0507582
+	wear := "life: exponential(2000h), repair: {time: exponential(100h), repairers: 2}"
+	for _, method := range tier.Size(t, []string{"exact", "runs"}, []string{"exact", "runs", "sampling"}) {
+		f := decodeArray(t, "level: rs, disks: 10, checks: 4, estimate: "+method, wear, "to: 1y, report: [P(loss)]")
+		r, err := run.Execute(f, run.Options{Seed: 1, Replications: 1000})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := r.Variants[0].Metrics[0].Interval
+		if math.Abs(got.Value-want) > max(1e-6, 3*standardError(got)) {
+			t.Errorf("%s: got %v, want %v", method, got, want)
 		}
 	}
 }

@@ -201,7 +201,7 @@ func (d *stretched) Sample(stream *sim.Stream) float64 {
 			ends = float64(ends * mean)
 		}
 		d.sampler.weight /= 1 - often + float64(often/mean*dist.Exp(ends-ends/mean))
-	case d.draws <= o.Shape.Tolerates && o.Discipline == Parallel: // it must not end at once
+	case d.draws <= o.Shape.Tolerates && o.hasRepairer(d.draws-1): // it must not end at once
 		if ends = draw(); stream.Float64() < often {
 			ends += draw()
 		}

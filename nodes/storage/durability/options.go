@@ -76,6 +76,9 @@ type Options struct {
 	// Code tells which sets of more losses than Shape.Tolerates a group survives too; nil
 	// is none. Piece i lies on the i-th disk of a group.
 	Code *erasure.Code
+
+	// Repairers limits a Parallel repair to so many disks of an array at a time, first failed first; 0 is no limit.
+	Repairers int64
 }
 
 // Event is something that happened to an array.
@@ -112,8 +115,8 @@ func (o Options) check() {
 	switch {
 	case s.Disks < 1 || s.Tolerates < 0 || len(s.Groups) == 0 || o.Arrays < 0 || o.Arrays > (1<<31-1)/(s.Disks+1):
 		panic(fmt.Sprintf("durability: %d arrays of %d disks in %d groups that tolerate %d losses", o.Arrays, s.Disks, len(s.Groups), s.Tolerates))
-	case o.Length <= 0 || o.Spares < 0:
-		panic(fmt.Sprintf("durability: a mission of %v with %d spares", o.Length, o.Spares))
+	case o.Length <= 0 || o.Spares < 0 || o.Repairers < 0:
+		panic(fmt.Sprintf("durability: a mission of %v with %d spares and %d repairers", o.Length, o.Spares, o.Repairers))
 	case !(o.Unreadable >= 0 && o.Unreadable <= 1):
 		panic(fmt.Sprintf("durability: a chance of %v", o.Unreadable))
 	}

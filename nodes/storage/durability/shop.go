@@ -69,10 +69,18 @@ func (m *Mission) leave(array int64, disk int32) {
 	}
 }
 
+// hasRepairer tells whether a repair may begin beside some that are under way.
+func (o *Options) hasRepairer(busy int64) bool {
+	if o.Discipline == Serial {
+		return busy == 0
+	}
+	return o.Repairers == 0 || busy < o.Repairers
+}
+
 // work begins the repairs that may begin, first failed first.
 func (m *Mission) work(array int64) {
 	s := &m.shops[array]
-	for s.first >= 0 && (m.options.Discipline == Parallel || s.busy == 0) && (m.options.Delivery == nil || s.stock > 0) {
+	for s.first >= 0 && m.options.hasRepairer(s.busy) && (m.options.Delivery == nil || s.stock > 0) {
 		disk := s.first
 		s.first = m.disks[disk].next
 		m.disks[disk].filling = true

@@ -68,7 +68,7 @@ func (s *Stage) findRisks() error {
 			return refuse("the fault %q never ends, or its mean duration is infinite; a yearly estimate needs a repair time, such as repair: exponential(1h)", f.Name)
 		case length/1e9 > yearsMax*seconds:
 			return refuse("the fault %q lasts for more than 10 years, which is too long for a trial", f.Name)
-		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
+		case detailed && (repaired.Repair().AtOnce() > 0 || repaired.Repair().Delivery != nil):
 			return refuse("the repairs of fault %q wait for each other or for spares, which nines year cannot model; nines run computes P(loss) for it", f.Name)
 		case f.Repairers > 0:
 			return refuse("the repairs of fault %q wait for each other, which nines year cannot model. Simulate the whole year: use nines run, with measure: {to: 1y} and a reduced load", f.Name)
