@@ -35,16 +35,18 @@ func standardError(i stats.Interval) float64 { return (i.High - i.Low) / 2 / 1.9
 func TestLossesUnderShocksAreThoseOfTheChain(t *testing.T) {
 	rows := []struct {
 		array, faults string
-		chance, years float64 // between losses; 0 if it is not known
+		chance        float64
+		// The years between losses, in a mission as sampling counts them, and in the long run; 0 if not known.
+		years, mttdl float64
 	}{
-		{rs73, "wear: {fail: each(disk), life: exponential(170900h), repair: exponential(58h)}, " + badBatch, 1.08486778e-4, 9217.21346},
+		{rs73, "wear: {fail: each(disk), life: exponential(170900h), repair: exponential(58h)}, " + badBatch, 1.08486778e-4, 9217.21346, 9214.00584},
 		{"level: 5, disks: 4, arrays: 3", "wear: {fail: each(disk), life: exponential(20000h), repair: exponential(50h)}, " +
-			"batch: {fail: disk, hits: 10%, every: exponential(1y), repair: exponential(300h)}", 0.203841982, 36091.191 / 8760},
-		{rs73, seldom + "batch: {fail: disk, hits: 0.03%, every: exponential(10y), repair: exponential(58h)}", 4.98161588e-13, 2.00738078e12},
+			"batch: {fail: disk, hits: 10%, every: exponential(1y), repair: exponential(300h)}", 0.203841982, 36091.191 / 8760, 0},
+		{rs73, seldom + "batch: {fail: disk, hits: 0.03%, every: exponential(10y), repair: exponential(58h)}", 4.98161588e-13, 2.00738078e12, 2.00005418e12},
 		{"level: 6", seldom + "small: {fail: disk, hits: 0.1%, every: exponential(720h), repair: exponential(58h)}, " +
-			"large: {fail: disk, hits: 1%, life: exponential(200y), repair: exponential(58h)}", 1.49534337e-6, 0},
+			"large: {fail: disk, hits: 1%, life: exponential(200y), repair: exponential(58h)}", 1.49534337e-6, 0, 0},
 		{"level: 6, unreadable: 1e-15", "wear: {fail: each(disk), life: exponential(1000000h), repair: {time: exponential(24h), discipline: serial}}, " +
-			"batch: {fail: disk, hits: 0.02%, life: exponential(200h), repair: exponential(100h)}", 4.01565619e-6, 0},
+			"batch: {fail: disk, hits: 0.02%, life: exponential(200h), repair: exponential(100h)}", 4.01565619e-6, 0, 0},
 	}
 	for _, row := range tier.Size(t, rows[:2], rows) {
 		for _, method := range []string{"exact", "sampling"} {
@@ -52,8 +54,12 @@ func TestLossesUnderShocksAreThoseOfTheChain(t *testing.T) {
 			if isExact && strings.Contains(row.array, "arrays") {
 				continue
 			}
+			years := row.years
+			if isExact {
+				years = row.mttdl
+			}
 			got := estimated(t, decodeShocked(t, row.array+", estimate: "+method, row.faults), 1)
-			for k, want := range []float64{row.chance, row.years * 8760 * 3600e9} {
+			for k, want := range []float64{row.chance, years * 8760 * 3600e9} {
 				m := got[k]
 				tolerance := min(0.05*want, max(1e-7*want, 3*standardError(m.Interval)))
 				if want > 0 && (!m.Computed || m.Exact != isExact || math.Abs(m.Interval.Value-want) > tolerance) {
