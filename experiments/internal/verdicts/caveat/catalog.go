@@ -152,7 +152,7 @@ var premises = []entry{
 		code: IndependentReplicas, direction: Optimistic,
 		text: "The replicas of {few-names} are assumed to fail independently{4}. " +
 			"If they failed together and stopped all requests for {1}, once every {2} {3}, the goal would be missed.",
-		remedy: "To model that, give a fault the key hits or records (nines explain risks).",
+		remedy: "To model common failures, give a fault the key hits or records (nines explain risks).",
 	},
 	{
 		code: ZonesNeverFail, direction: Optimistic,

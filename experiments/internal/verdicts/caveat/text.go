@@ -160,10 +160,12 @@ func (l List) Sentences() []string { return l.sentences(english{}) }
 func (l List) sentences(lang Language) (sentences []string) {
 	for i, c := range l {
 		if l.isBrief(i) {
-			sentences = append(sentences, c.briefly(lang))
 			continue
 		}
 		sentences = append(sentences, c.statement(lang)...)
+		if l.isBrief(i + 1) {
+			sentences = append(sentences, l[i+1].briefly(lang))
+		}
 		remedy := c.wording().Remedy
 		if remedy != "" && !slices.ContainsFunc(l[i+1:], func(later Caveat) bool { return later.wording().Remedy == remedy }) {
 			sentences = append(sentences, c.say(lang, c.Code.entry().remedy, remedy))
@@ -175,7 +177,11 @@ func (l List) sentences(lang Language) (sentences []string) {
 // isBrief tells whether a caveat is a premise that follows another of the same scope. One break-even outage
 // is enough for a paragraph.
 func (l List) isBrief(i int) bool {
-	return i > 0 && l[i].Code.entry().brief != "" && l[i-1:i].Premises() != nil && slices.Equal(l[i].Where, l[i-1].Where)
+	if i == 0 || i == len(l) {
+		return false
+	}
+	followsPremise := l[i-1:i].Premises() != nil && l[i-1].Code != l[i].Code
+	return followsPremise && l[i].Code.entry().brief != "" && slices.Equal(l[i].Where, l[i-1].Where)
 }
 
 func (c Caveat) briefly(lang Language) string {
