@@ -33,13 +33,13 @@ type Step struct {
 // Decide returns what to do next in a phase.
 func Decide(v *View) Step {
 	const (
-		briefWaits  = 5 // times the usual work, because to give up just before the end would waste all of it
-		looksPerLag = 4 // so that a brief wait overshoots little
-		windowsMin  = 2 // before giving up, so that the latest is not the one with the onset
+		briefWaits      = 5 // times the usual work, because to give up just before the end would waste all of it
+		looksPerLag     = 4 // so that a brief wait overshoots little
+		windowsToGiveUp = 2 // at least, so that the latest is not the one with the onset
 	)
 	w := withAlerts(v, Await(v))
 	spent := v.Spent > Allowance(v, w)
-	pastOnset := v.Now.Sub(v.Began) >= v.Lag+windowsMin*v.WindowMin
+	pastOnset := v.Now.Sub(v.Began) >= v.Lag+windowsToGiveUp*v.WindowMin
 	switch {
 	case w.Why == nil:
 		return Step{Action: conclude(v)}

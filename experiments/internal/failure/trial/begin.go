@@ -26,11 +26,11 @@ func (w *watch) begin(spec *Spec) {
 	// A thin load renews expired values late, which matters where requests are few anyway.
 	const fewEvents = 5000 // about what the shortest trials cost anyway
 	cheap := w.stage.inStep > w.stage.beat && w.stage.workOf(w.stage.inStep) < fewEvents
-	if wait := w.part(w.stage.inStep); wait < w.leadIn+steady.ThinWindowsMin*w.step() || cheap {
+	if wait := w.part(w.stage.inStep); wait < w.leadIn+steady.ThinWindowsMin*w.windowMin() || cheap {
 		w.run(wait)
 	} else if work := dist.Saturate(float64(w.stage.idle * w.stage.inStep.Seconds())); work <= w.waitWork() {
 		w.thin(wait)
-		w.run(w.stage.lag + max(w.leadIn, w.step()))
+		w.run(w.stage.lag + max(w.leadIn, w.windowMin()))
 	} else {
 		w.young = ledger.Doubt{Why: ledger.WhyYoung, Wants: work}
 	}
@@ -42,7 +42,7 @@ func (w *watch) begin(spec *Spec) {
 	if w.operator != nil {
 		w.during(w.operator.Forget)
 	}
-	if own := w.run(w.part(w.step()) + w.step()); own.Worse(w.stage.normal) || w.stage.normal.Worse(own) {
+	if own := w.run(w.part(w.windowMin()) + w.windowMin()); own.Worse(w.stage.normal) || w.stage.normal.Worse(own) {
 		w.usual = own
 	}
 	w.start = w.known()

@@ -48,7 +48,7 @@ func (s *Stage) tryBursts(t *Trial) error {
 func (w *watch) staysDown(d time.Duration) (down bool) {
 	const farMore = 1.0 / 3 // of the requests: a collapse fails most, and a short window seldom so many by chance
 	for began := w.now(); w.now().Sub(began) < d+steady.CyclesWatched*w.prospect(began).Cycle; down = true {
-		if seen := w.run(max(w.step(), w.now().Sub(began)/closeLookPart)); w.err != nil {
+		if seen := w.run(max(w.windowMin(), w.now().Sub(began)/closeLookPart)); w.err != nil {
 			break
 		} else if seen.Share() < w.stage.normal.Share()+farMore {
 			return false

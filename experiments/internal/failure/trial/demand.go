@@ -266,8 +266,8 @@ func (w *watch) pace(factor float64) {
 // at least that part of the load.
 const troughPart = 20
 
-// step returns the shortest window at the present level of the loads.
-func (w *watch) step() time.Duration {
+// windowMin returns the shortest window at the present level of the loads.
+func (w *watch) windowMin() time.Duration {
 	const (
 		fewest     = 20                     // requests, which tell an outage from a stray failure
 		plenty     = 250                    // requests, which tell a share to about 3%

@@ -59,7 +59,7 @@ func (d *Driver) Stride(until sim.Time) error {
 	if length := steady.StrideLength(p.view(), until); length > 0 {
 		p.stride(length)
 	} else {
-		p.look(max(p.step(), p.now().Sub(max(p.changed, p.thinTo))/looks))
+		p.look(max(p.windowMin(), p.now().Sub(max(p.changed, p.thinTo))/looks))
 	}
 	return p.err
 }

@@ -49,7 +49,7 @@ func (p *phase) canExpire(load int) bool {
 
 // steadySince returns from when requests show the state that the phase has reached.
 func (p *phase) steadySince() sim.Time {
-	settled := min(max(p.seen.QuietFrom, steady.Expired(p.outlook.Outlook, p.now())), p.known()-sim.Time(p.step()))
+	settled := min(max(p.seen.QuietFrom, steady.Expired(p.outlook.Outlook, p.now())), p.known()-sim.Time(p.windowMin()))
 	if p.uneventful {
 		settled = 0
 	}
@@ -59,7 +59,7 @@ func (p *phase) steadySince() sim.Time {
 // await goes on at the full load until the flow of each followed load is clear, or for some work.
 func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*flow, sure bool) {
 	const flowLookPart = 3 // longer windows than those of lookPart, because each look reads all requests again
-	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.seen.Since/flowLookPart))) {
+	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.windowMin(), p.seen.Since/flowLookPart))) {
 		flows, sure = make([]*flow, len(p.stage.demands)), true
 		for _, load := range p.stage.followed {
 			flows[load] = p.flowOf(load, p.steadySince())
@@ -206,7 +206,7 @@ func (p *phase) calmFlows() []*flow {
 		margin, noise = 2, 10 // a factor and a count by which later losses may exceed the first by chance
 	)
 	p.uneventful = !p.outlook.Metered && p.stage.scalers == nil
-	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), baselineWindows*p.step()))}
+	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), baselineWindows*p.windowMin()))}
 	flows, _ := p.await(p.patience()+2*p.stage.workOf(p.stage.baseline()), func(_ int, f *flow) bool {
 		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= telling)
 	})

@@ -128,7 +128,7 @@ func (w *watch) prospect(changed sim.Time) judge.Prospect {
 // some work. It returns the requests of that time.
 func (w *watch) settle(work int64, matters func(judge.Prospect) judge.Pending) (seen steady.Window, settled bool) {
 	_, pending, err := judge.Settle(w.world, judge.Wait{
-		Changed: w.changed, Step: w.step(), Events: uint64(work), For: matters,
+		Changed: w.changed, Step: w.windowMin(), Events: uint64(work), For: matters,
 		Advance: func(to sim.Time) error {
 			seen = seen.Plus(w.run(to.Sub(w.now())))
 			return w.err

@@ -75,7 +75,7 @@ func (w *watch) provoke(timers time.Duration) {
 	charges, v := w.ledger, &w.out.Provocation
 	defer func() { w.ledger, w.stalledTo = charges, w.now() }()
 	w.run(max(0, max(w.thinTo, w.changed).Add(w.stage.lag).Sub(w.now())))
-	before, utilisations := w.run(2*w.step()), w.utilisations()
+	before, utilisations := w.run(2*w.windowMin()), w.utilisations()
 	v.Outcome = max(v.Outcome, Recovers)
 	if before.Share() > steady.Stopped {
 		return
@@ -207,7 +207,7 @@ func (w *watch) recovers(before steady.Window, stall, timers time.Duration) bool
 	first := w.inQueues(ended)
 	var cycles time.Duration // a breaker that has just closed no longer tells of them
 	for low, good := first, 0; w.err == nil; {
-		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/closeLookPart)))
+		seen := w.run(w.stage.whole(max(w.windowMin(), w.now().Sub(ended)/closeLookPart)))
 		good++
 		if seen.Share() > before.Share()+tolerance && seen.Worse(before) {
 			good = 0
@@ -225,7 +225,7 @@ func (w *watch) recovers(before steady.Window, stall, timers time.Duration) bool
 		}
 		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(cycles)
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
-		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
+		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.windowMin()) && (timersOver || overrun) {
 			return good > 1 // then what piles up does not hold requests back
 		}
 	}
@@ -252,7 +252,7 @@ func (w *watch) atHardware(outlooks []experiments.Outlook) int64 {
 // Threads and connections do not tell, because calls of a dead system hold them too.
 func (w *watch) isOverloaded() bool {
 	since := w.mark()
-	seen := w.run(2 * w.step())
+	seen := w.run(2 * w.windowMin())
 	outlooks := w.world.Outlooks(w.changed)
 	return float64(w.atHardware(outlooks)) > seen.Offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
 		sum, squares := w.worked(b.Instance, since)

@@ -198,11 +198,11 @@ func (f *forcer) force(d *rareDraw, skipped, work int64) error {
 	}
 	w, tap := f.watch, f.taps[d.tap]
 	one := try{rareDraw: d, Window: measure.Window{From: w.now()}}
-	end := w.events() + max(work, w.stage.workOf(windowsMin*(w.stage.lag+w.step())))
+	end := w.events() + max(work, w.stage.workOf(windowsMin*(w.stage.lag+w.windowMin())))
 	hasWork := func() bool { return w.events() < end && w.err == nil }
 	tap.ArmAfter(skipped, d.Length)
 	for tap.Armed() && hasWork() {
-		w.advance(w.step())
+		w.advance(w.windowMin())
 	}
 	if tap.Armed() {
 		f.results = append(f.results, f.untried(d))
@@ -210,7 +210,7 @@ func (f *forcer) force(d *rareDraw, skipped, work int64) error {
 	}
 	over, quiet := w.now().Add(d.Length+w.stage.lag), false
 	for (!quiet || w.now() < over) && hasWork() {
-		length := w.stage.whole(max(w.step(), w.now().Sub(one.From)/closeLookPart))
+		length := w.stage.whole(max(w.windowMin(), w.now().Sub(one.From)/closeLookPart))
 		w.advance(length)
 		latest := w.requestsIn(measure.Window{From: w.known() - sim.Time(length), To: w.known()})
 		quiet, one.share = !latest.Worse(f.usual) && !w.holdsWorkUp(one.From), latest.Share()

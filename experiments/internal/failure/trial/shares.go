@@ -96,13 +96,13 @@ func (w *watch) ageData(spec *Spec) {
 			w.data.atStart = all
 			return
 		}
-		w.run(w.stage.whole(max(w.step(), w.now().Sub(began)/2)))
+		w.run(w.stage.whole(max(w.windowMin(), w.now().Sub(began)/2)))
 	}
 }
 
 // awaitData goes on at the real load until stale reads have their lasting share, or for some work.
 func (p *phase) awaitData() {
-	for end := p.dataWaitEnd(); p.left > 0 && !p.acted(); p.look(p.stage.whole(max(p.step(), p.seen.Since/2))) {
+	for end := p.dataWaitEnd(); p.left > 0 && !p.acted(); p.look(p.stage.whole(max(p.windowMin(), p.seen.Since/2))) {
 		all, done := p.sinceReaction(), renewal.complete
 		if len(p.inForce) == 0 {
 			// A few stale keys among many are seldom read, so a patient trial waits until all are renewed.

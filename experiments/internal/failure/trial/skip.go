@@ -26,12 +26,12 @@ func (p *phase) fastForward(length time.Duration, until sim.Time) {
 // slice lets time go by at a thin load, but for one window. It returns the share that failed.
 func (p *phase) slice(length time.Duration) float64 {
 	lead, at := p.setting().Lead(), p.place()
-	thin := length - lead - p.step()
+	thin := length - lead - p.windowMin()
 	first := p.part(thin)
 	p.thin(first)
 	p.run(lead)
-	seen := p.run(p.step())
-	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}, place: at, length: thin.Seconds(), thin: true})
+	seen := p.run(p.windowMin())
+	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.windowMin()), To: p.known()}, place: at, length: thin.Seconds(), thin: true})
 	p.thin(thin - first)
 	p.assume(at, ledger.Sampled, seen.Share(), thin)
 	p.out.Thinned += p.worth(thin)
@@ -158,7 +158,7 @@ func (p *phase) keepInStep() {
 	o := &p.outlook
 	failsInCycles := o.Cycle > 0 && !o.Metered && p.fails(p.seen.Latest)
 	if failsInCycles && !p.acted() && !p.needsAlerts() {
-		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(cycleAllowances*p.allowance(), (p.most-p.events())/extraPart) {
+		if odd := p.left % o.Cycle; odd >= p.windowMin() && p.stage.workOf(odd) <= min(cycleAllowances*p.allowance(), (p.most-p.events())/extraPart) {
 			sample := p.seen.Latest // a part of a cycle does not stand for the rest
 			p.look(odd)
 			p.seen.Latest = sample

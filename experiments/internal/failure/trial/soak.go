@@ -116,7 +116,7 @@ func (s *Stage) heldWorld(t *Trial, first uint64) (w *watch, taps []*tails.Tap, 
 	const worldsMax = 5
 	for n = first; ; n++ {
 		w, taps = s.soakedWorld(t, n)
-		isOutage := len(t.Incidents) > 0 && w.run(w.step()).Share() >= steady.NearlyAll
+		isOutage := len(t.Incidents) > 0 && w.run(w.windowMin()).Share() >= steady.NearlyAll
 		if !isOutage || n+1 == first+worldsMax || w.err != nil {
 			return w, taps, n
 		}
@@ -195,7 +195,7 @@ func (w *watch) finishCounting(sent measure.Window) counter {
 	w.advance(w.stage.lag)
 	end := w.events() + w.events()/closeLookPart
 	for w.waiting(sent) > 0 && w.now().Sub(sent.To) < lasting && w.err == nil {
-		wait := max(w.step(), w.now().Sub(sent.To))
+		wait := max(w.windowMin(), w.now().Sub(sent.To))
 		if w.stage.idleWork(wait) > end-w.events() {
 			break
 		}

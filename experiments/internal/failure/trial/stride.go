@@ -20,7 +20,7 @@ type probing struct {
 // noteWindow is called after each window at the real load.
 func (p *phase) noteWindow(failing bool) {
 	if p.stirred() {
-		p.transitions, p.seen.Strides.RealUntil = p.world.Transitions(), p.now().Add(p.step())
+		p.transitions, p.seen.Strides.RealUntil = p.world.Transitions(), p.now().Add(p.windowMin())
 		p.usage = p.mark()
 	}
 	if failing != p.wasFailing {
@@ -45,9 +45,9 @@ func (p *phase) stride(length time.Duration) {
 	began, sent, failed := p.now(), p.sent, p.probes.Bad+p.seen.All.Bad
 	disturbed := func() bool { return p.stirred() || p.probes.Bad+p.seen.All.Bad > failed }
 	if !p.seen.Strides.Paused {
-		p.lastWindow = measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}
+		p.lastWindow = measure.Window{From: p.known() - sim.Time(p.windowMin()), To: p.known()}
 	}
-	quiet, real := p.probe(p.part(length-p.step()), disturbed), time.Duration(0)
+	quiet, real := p.probe(p.part(length-p.windowMin()), disturbed), time.Duration(0)
 	if quiet {
 		quiet = p.pulse()
 		real = p.lastWindow.To.Sub(p.lastWindow.From)
@@ -67,7 +67,7 @@ func (p *phase) stride(length time.Duration) {
 		return
 	}
 	p.transitions = p.world.Transitions()
-	p.look(p.step())
+	p.look(p.windowMin())
 	// Harm that only the real load shows may have begun anywhere in the stride.
 	p.out.misled = p.out.misled || p.seen.Strides.Distrusted && p.fails(p.seen.Latest)
 }
@@ -77,7 +77,7 @@ func (p *phase) stride(length time.Duration) {
 func (p *phase) pulse() bool {
 	began := p.now()
 	for pending := true; pending && p.left > 0 && p.err == nil; {
-		length := min(p.step(), p.left)
+		length := min(p.windowMin(), p.left)
 		p.seen.All = p.seen.All.Plus(p.run(length))
 		p.spend(length)
 		p.lastWindow, pending = measure.Window{From: began, To: p.now()}, false
@@ -117,7 +117,7 @@ func (p *phase) probeCycle(cycle time.Duration) bool {
 		if length := steady.StrideLength(p.view(), end); length > 0 {
 			p.stride(length)
 		} else {
-			p.look(p.step())
+			p.look(p.windowMin())
 		}
 		if p.probes.Bad+p.seen.All.Bad > failed || p.events()-p.from > cycleAllowances*p.allowance() {
 			return false

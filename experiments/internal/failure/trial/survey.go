@@ -85,7 +85,7 @@ func (s *Stage) measureCosts() error {
 	}
 	rate := func() float64 {
 		began, from := w.now(), w.events()
-		for d := time.Millisecond; w.events()-from < enough && w.now().Sub(began) < windows*w.step() && w.err == nil; d += d / 2 {
+		for d := time.Millisecond; w.events()-from < enough && w.now().Sub(began) < windows*w.windowMin() && w.err == nil; d += d / 2 {
 			w.advance(d)
 		}
 		return float64(w.events()-from+1) / max(divisorMin, w.now().Sub(began).Seconds())
@@ -93,7 +93,7 @@ func (s *Stage) measureCosts() error {
 	s.idle = rate()
 	w.pace(1)
 	rate() // the first requests are still under way
-	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(steady.TurnsOfAll*w.turn(), steady.Span(steady.WatchedMax/s.rate))
+	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.windowMin(), min(steady.TurnsOfAll*w.turn(), steady.Span(steady.WatchedMax/s.rate))
 	s.idle += float64((s.busy - s.idle) * s.thinness())
 	outlook := w.prospect(w.now())
 	s.reacts, s.inStep = max(outlook.Until.Sub(w.now()), s.Watch), max(outlook.InStep, s.beat)

@@ -102,7 +102,7 @@ func (p *phase) awaitThinly() {
 		return
 	}
 	if p.repairs && p.catch.peaks != nil { // only the real load shows how fast a backlog is worked off
-		first := min(p.left, p.stage.lag+p.step())
+		first := min(p.left, p.stage.lag+p.windowMin())
 		p.run(first)
 		p.spend(first)
 		if p.catch.draining {
@@ -129,7 +129,7 @@ func (p *phase) probeTimers() bool {
 	if o.Until <= p.now() {
 		return false
 	}
-	p.probe(min(p.left, max(p.stage.lag+p.step(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
+	p.probe(min(p.left, max(p.stage.lag+p.windowMin(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
 	if o.Short && p.probes.Bad == failed {
 		p.provokeWhileShort()
 	}

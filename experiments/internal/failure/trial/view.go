@@ -20,7 +20,7 @@ func (p *phase) read() {
 	p.readLevels()
 	putsOff := len(p.inForce) > 0 && !p.catch.draining
 	p.seen.Backlogs.Note(p.seen.Since, p.withServedQueues(p.outlook.Outlooks), p.setting(), putsOff, p.strode)
-	stopped := p.seen.Since-p.seen.Backlogs.Shrank > max(stoppedAfter*p.step(), p.seen.Since/2)
+	stopped := p.seen.Since-p.seen.Backlogs.Shrank > max(stoppedAfter*p.windowMin(), p.seen.Since/2)
 	if p.catch.draining && stopped {
 		p.catch.draining, p.catch.peaks = false, steady.Sizes(p.outlook.Outlooks)
 	}
@@ -85,7 +85,7 @@ func (p *phase) allowance() int64 { return steady.Allowance(p.view(), steady.Wai
 func (w *watch) setting() steady.Setting {
 	s := w.stage
 	return steady.Setting{
-		Lag: s.lag, WindowMin: w.step(), Beat: s.beat, Turn: w.turn(), LeadIn: w.leadIn, WatchMin: s.Watch, Rescue: s.Rescue,
+		Lag: s.lag, WindowMin: w.windowMin(), Beat: s.beat, Turn: w.turn(), LeadIn: w.leadIn, WatchMin: s.Watch, Rescue: s.Rescue,
 		Rate: s.rate, Offering: w.offering,
 		Baseline: w.baseline(), UsualShare: s.shareAt[w.out.Leaders], UsualCold: w.cold, UsualBacklogs: s.levels,
 		Systems: s.systems, Silent: s.silent, StaleReads: s.watchesStaleness(),
