@@ -102,8 +102,8 @@ func TestMeasuresOfOutages(t *testing.T) {
 faults: {off: {crash: A, at: 10s, for: 5s}, dead: {crash: A, at: 40s}}
 `)
 	for _, c := range []struct{ measure, want string }{
-		{"mtbf(probe) > 1s", "2 in 1m0s"},
-		{"mtbf(probe, 8s) > 1s", "1 in 1m0s"},
+		{"mtbf(probe) > 1s", "2 in 40s"}, // after that, nothing is left that could fail
+		{"mtbf(probe, 8s) > 1s", "1 in 40s"},
 		{"mtbf(probe, 8s, 1000) > 1s", "0 in 1m0s"},
 		{"mtbf(probe, before off) > 1s", "0 in 10s"},
 		{"recovery(probe, 1s, 3) < 1s", "[{5s true} {20s false}]"},
