@@ -71,6 +71,9 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 			if len(all.Only(caveat.Guessed, caveat.GuessedCapacity, caveat.NoEffect)) != 2 || !slices.Equal(all[0].Parts, []string{"ledger"}) {
 				t.Fatalf("the caveats are %q", all)
 			}
+			if isYearly := strings.Contains(c.command, "--goal"); isYearly != (all.Premises() != nil) {
+				t.Errorf("the premises are %q", all.Premises())
+			}
 			outputs := map[string]string{"terminal": terminal}
 			if c.document == "" || c.document == "curves.json" {
 				_, outputs["compare"], _ = call(systems.Builtin(), "compare", dir, dir)
@@ -81,7 +84,8 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 			}
 			firstParagraph, _, _ := strings.Cut(terminal, "\n\n")
 			for rank, one := range all {
-				if strings.Contains(oneLine(firstParagraph), one.Statement()) != (rank < 2) {
+				leads := rank < 2 || one.Code == caveat.IndependentReplicas
+				if strings.Contains(oneLine(firstParagraph), one.Statement()) != leads {
 					t.Errorf("%s has rank %d, and the first paragraph is:\n%s", one.Code, rank+1, firstParagraph)
 				}
 				for name, text := range outputs {
