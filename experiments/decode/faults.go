@@ -162,6 +162,7 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	table := slices.DeleteFunc(fault.Schedule.Keys(), func(p param.Param) bool {
 		return p.Yields && (p.Name == fault.Kind.Name || len(param.Only(fault.Harm.Params(), p.Name)) > 0)
 	})
+	f.Get(recordsKey) // it has been expanded already, but a misspelling should lead to it
 	if hasReplay(fault, f) {
 		d.replay(s, fault, f, table)
 		return

@@ -15,5 +15,5 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
 	// [cap correlated sessions]
-	// [majority messages partition rowa skew unit]
+	// [majority messages partition repairers rowa shocks skew unit]
 }
