@@ -173,7 +173,7 @@ func (d design) moreSites(c *cause) []option {
 		}
 	}
 	for _, f := range d.Faults {
-		if spansSites(f, model) {
+		if spansSites(f, model) && !d.IsFittedShock(f.Name) {
 			tree = widened(tree, &f, added...)
 		}
 	}

@@ -41,6 +41,9 @@ func (d design) escaping(f *experiments.Fault, changed design) (parts []string) 
 	if f.Hits == nil || f.Target.Components || f.Target.Sites != nil {
 		return nil
 	}
+	if d.IsFittedShock(f.Name) { // it has no entry of its own, and reaches whatever its independent failures do
+		return nil
+	}
 	for i := range d.Systems {
 		p := &d.Systems[i]
 		isNamed := slices.ContainsFunc(termsOf(f), func(one experiments.Selector) bool { return systemIn(one.Name) == p.Name })

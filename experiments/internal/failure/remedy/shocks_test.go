@@ -79,3 +79,28 @@ func TestAShockDoesNotTakeAWholeSystem(t *testing.T) {
 		t.Errorf("more replicas are ruled out untried, for the reason %s", reason)
 	}
 }
+
+func TestNewMachinesFailLikeTheRecords(t *testing.T) {
+	registry := systems.Builtin()
+	withMachines := func(count string) design {
+		file := scenariotest.Decode(t, registry, `
+systems: {web: {kind: service, machines: `+count+`}}
+load: {users: {calls: web, open: 10/s}}
+faults: {wear: {crash: each(web), records: google-2011}}
+measure: {to: 1m}`)
+		d, err := designOf(file, file.Variants[0], registry)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return d
+	}
+	changed, err := withMachines("1").withRatesFor(withMachines("2"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for fault, want := range map[string]string{"wear": "each(web+web.balancer)", "wear-shock": "web+web.balancer"} {
+		if got := changed.Fault(fault).Target.Text; got != want {
+			t.Errorf("%s is aimed at %s, want %s", fault, got, want)
+		}
+	}
+}
