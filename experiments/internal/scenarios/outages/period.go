@@ -67,6 +67,7 @@ func (r *reader) finish() error {
 	}
 	r.merge(entries)
 	r.log.Length = p.to - p.from
+	r.doubtQuiet(entries)
 	r.remark("%s of %s %v, read from %v, %v and %v",
 		count(len(r.log.Outages), "outage"), count(len(r.log.Machines), "machine"), p, r.machine, r.down, r.end())
 	return nil

@@ -171,6 +171,31 @@ func randomLog(rows, machines int, layout string) []byte {
 	return text
 }
 
+func TestAMistypedYearIsDoubted(t *testing.T) {
+	log := string(randomLog(100, 20, time.DateTime))
+	for _, c := range []struct {
+		row string
+		Options
+		isDoubted bool
+	}{
+		{"a,2025-06-01 10:00:00,2025-06-01 11:00:00", Options{}, false},
+		{"a,2015-06-01 10:00:00,2015-06-01 11:00:00", Options{}, true},
+		{"a,2024-06-01 10:00:00,2024-06-01 11:00:00", Options{}, true},
+		{"a,2026-09-01 10:00:00,2026-09-01 11:00:00", Options{}, true},
+		{"a,2025-06-01 10:00:00,2052-06-01 11:00:00", Options{}, true},
+		{"a,2015-06-01 10:00:00,2015-06-01 11:00:00", Options{From: "2015-01-01"}, false},
+		{"a,2025-06-01 10:00:00,2052-06-01 11:00:00", Options{To: "2026-01-01"}, false},
+	} {
+		l, err := read(log+c.row+"\n", c.Options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if isDoubted := strings.Contains(strings.Join(l.Warnings, "\n"), "check the times of line 102"); isDoubted != c.isDoubted {
+			t.Errorf("%s with %+v: the warnings are %q", c.row, c.Options, l.Warnings)
+		}
+	}
+}
+
 // Dates are read through a memory of their hours, so the standard library is the judge here.
 func TestRandomLogsHaveTheirDowntime(t *testing.T) {
 	want := ""
