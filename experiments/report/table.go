@@ -223,7 +223,9 @@ func (a *answer) remarks(shown func(experiments.Expression) bool) {
 	for i := range a.result.Variants {
 		for _, m := range a.result.Variants[i].Metrics {
 			if m.Caveat != "" && shown(m.Expression) {
-				notes = words.Once(notes, m.Caveat)
+				for note := range strings.SplitSeq(m.Caveat, "; ") { // measures may share some of their notes
+					notes = words.Once(notes, note)
+				}
 			}
 			if m.Thin != "" && shown(m.Expression) {
 				notes = words.Once(notes, method.Display(m.Thin))

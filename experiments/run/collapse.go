@@ -46,6 +46,11 @@ func collapseOf(s *experiments.Scenario, runs []Run) (found *Collapse) {
 			found = c
 		}
 	}
+	// Whoever measures a time to failure expects that faults end the runs at different times.
+	measuresLife := slices.ContainsFunc(s.Measures, func(m experiments.Expression) bool { return m.Measure.Lifetime })
+	if found != nil && found.OtherFaults && measuresLife {
+		return nil
+	}
 	return found
 }
 

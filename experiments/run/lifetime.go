@@ -3,6 +3,7 @@ package run
 import (
 	"math"
 	"slices"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/faultrate"
@@ -35,8 +36,11 @@ func (m *Metric) qualifyLife(s *experiments.Scenario, runs []Run, i int) {
 	switch {
 	case m.Expression.Measure.Lifetime:
 		m.extendTail(s, having)
-		m.allowForProbe(s)
+		if gap := m.doubtProbe(s); gap > 0 { // an outage is dated by its first request, and may have begun so much earlier
+			m.Interval.Low = min(m.Interval.Low, max(0, m.Interval.Low-gap))
+		}
 	case m.Expression.Unit() == experiments.Between:
+		m.doubtProbe(s)
 		m.demandRepeats(s, having)
 	}
 }
@@ -63,9 +67,12 @@ func (m *Metric) extendTail(s *experiments.Scenario, having []experiments.Quanti
 	}
 }
 
-// allowForProbe lowers the interval by the time between two requests, if that is longer than the
-// shortest outage. An outage is dated by its first request, and may have begun so much earlier.
-func (m *Metric) allowForProbe(s *experiments.Scenario) {
+// doubtProbe warns if the time between two requests is longer than the shortest outage, and then returns
+// it in nanoseconds. Otherwise it returns 0, as for the events of systems.
+func (m *Metric) doubtProbe(s *experiments.Scenario) (gap float64) {
+	if m.Expression.Args["load"] == "" {
+		return 0
+	}
 	perSecond := 0.0
 	for _, name := range m.Expression.Args.Loads() {
 		switch l := s.Load(name); {
@@ -74,13 +81,18 @@ func (m *Metric) allowForProbe(s *experiments.Scenario) {
 		case l.Closed != nil && l.Closed.Think != nil:
 			perSecond += float64(l.Closed.Clients) / (l.Closed.Think.Mean() / 1e9)
 		default:
-			return
+			return 0
 		}
 	}
-	if gap := 1e9 / perSecond; gap > float64(m.Expression.Args.Span("tau")) {
-		m.Interval.Low = min(m.Interval.Low, max(0, m.Interval.Low-gap))
-		m.warn(sparseProbe)
+	shortest := time.Second // mtbf leaves out the default of tau
+	if m.Expression.Args["tau"] != "" {
+		shortest = m.Expression.Args.Span("tau")
 	}
+	if 1e9/perSecond <= float64(shortest) {
+		return 0
+	}
+	m.warn(sparseProbe)
+	return 1e9 / perSecond
 }
 
 // repeatsUnlikely is the chance below which the lack of any repeated event refutes a constant rate.
