@@ -153,12 +153,20 @@ func (r records) describe(s *experiments.Scenario, f experiments.Fault, m fleet.
 		say(caveat.FittedAlone, r.source, m.Life.String(), m.Repair.String())
 	}
 	groups := groupsOf(s, f.Target)
-	if miss, found := r.Misfit(groups...); found {
-		code := caveat.FitTooHigh
-		if miss.IsOptimistic() {
-			code = caveat.FitTooLow
+	compare := func(code caveat.Code, c fleet.Misfit) {
+		say(code, strconv.Itoa(c.Down), strconv.Itoa(c.Of), fleet.Minutes(c.Log), fleet.Minutes(c.Model))
+	}
+	worst, misses := r.Misfit(groups...)
+	if misses && worst.IsOptimistic() {
+		compare(caveat.FitTooLow, worst)
+	} else if misses {
+		compare(caveat.FitTooHigh, worst)
+	}
+	// Even a close fit can decide a verdict, so the reader gets the log's own figure.
+	for _, group := range slices.Compact(slices.Clone(groups)) {
+		if majority, known := r.LostMajority(group); known && majority != worst {
+			compare(caveat.FitAndLog, majority)
 		}
-		say(code, strconv.Itoa(miss.Down), strconv.Itoa(miss.Of), fleet.Minutes(miss.Log), fleet.Minutes(miss.Model))
 	}
 	if slices.ContainsFunc(groups, r.IsTooSmallFor) {
 		say(caveat.SmallFleet, strconv.FormatInt(r.Machines, 10))

@@ -115,9 +115,9 @@ func TestAFitSaysWhyToDoubtIt(t *testing.T) {
 		log, fleet string
 		want       []caveat.Code
 	}{
-		"a clear shock":  {tenMachines(""), "10", []caveat.Code{caveat.Fitted}},
+		"a clear shock":  {tenMachines(""), "10", []caveat.Code{caveat.Fitted, caveat.FitAndLog}},
 		"no overlap":     {head + "a,0,4\nb,996,1000\n", "10", []caveat.Code{caveat.FittedAlone}},
-		"one overlap":    {head + "a,0,40\nb,20,60\nc,960,1000\n", "3", []caveat.Code{caveat.Fitted, caveat.ChanceShock}},
+		"one overlap":    {head + "a,0,40\nb,20,60\nc,960,1000\n", "3", []caveat.Code{caveat.Fitted, caveat.FitAndLog, caveat.ChanceShock}},
 		"a fleet of two": {head + "a,0,1\nb,0,1\na,999,1000\n", "2", []caveat.Code{caveat.Fitted, caveat.SmallFleet}},
 	} {
 		file, err := withRecords(c.log, "{crash: each(db), records: {file: log.csv, fleet: "+c.fleet+"}}")

@@ -58,6 +58,18 @@ func (f *Fit) Misfit(groups ...int64) (worst Misfit, found bool) {
 	return worst, found
 }
 
+// LostMajority returns the downtime of a majority of a group, in the log and in the model. It is not
+// known for a group that the log cannot fill, or never shows without a majority.
+func (f *Fit) LostMajority(group int64) (_ Misfit, known bool) {
+	const groupMin = 3 // in a smaller one, any failure takes the majority
+	if group < groupMin || group > int64(f.overlap.size()) {
+		return Misfit{}, false
+	}
+	q := Quorum{Down: int(group+1) / 2, Of: int(group)}
+	m := Misfit{q, f.overlap.downtime(q), f.Whole.Downtime(q)}
+	return m, m.Log > downtimeMin
+}
+
 // IsTooSmallFor tells whether the fleet has fewer machines than a group, and so few that it matters.
 func (f *Fit) IsTooSmallFor(group int64) bool {
 	return f.overlap != nil && f.Machines < min(group, groupMax)

@@ -158,7 +158,7 @@ var premises = []entry{
 		code: ZonesNeverFail, direction: Optimistic,
 		text: "{Zone|Zones} {few-names} {is|are} assumed never to fail. " +
 			"If an outage there stopped all requests for {1}, once every {2} {3}, the goal would be missed.",
-		brief:  "{Zone|Zones} {few-names} {is|are} assumed never to fail.",
+		brief:  "{Zone|Zones} {few-names} {is|are} assumed never to fail; a total outage of {1} every {2} {3} would also miss the goal.",
 		remedy: "Add a fault on each-site(), or use --assume-rates.",
 	},
 }
@@ -167,6 +167,7 @@ var premises = []entry{
 var minor = []entry{
 	{code: Fitted, text: "Fitted to {1}: in {names}, each target fails every {2} for {3}; \"{4}\" comes every {5}, lasts as long, and hits {6}."},
 	{code: FittedAlone, text: "Fitted to {1}: in {names}, each target fails every {2} for {3}. The log gives no reason for a shock."},
+	{code: FitAndLog, text: "In the log, {1} or more of {2} machines are down for {3} minutes a year, and in the fit of {names} for {4}."},
 	{
 		code:   ReferenceDiffers,
 		text:   "The simulation is outside the tolerance of the reference formula; where they differ most, it gives {1} minutes a year against the formula's {2}.",

@@ -93,6 +93,7 @@ const (
 	ShortCostRuns        Code = "cost-of-short-runs"
 	Fitted               Code = "fitted-faults"
 	FittedAlone          Code = "fitted-without-shock"
+	FitAndLog            Code = "fit-and-log"
 	PublishedFleet       Code = "published-fleet"
 	WholeLog             Code = "halves-not-tried"
 	RangeMiddle          Code = "range-at-middle"

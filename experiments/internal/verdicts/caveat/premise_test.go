@@ -39,7 +39,7 @@ func TestPremisesLeadWithoutDisplacingOthers(t *testing.T) {
 	if got := fmt.Sprint(codesOf(leading), codesOf(rest)); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
-	if text := leading.After(""); strings.Count(text, "once every") != 1 || !strings.Contains(text, `missed. Zone "a" is assumed never to fail. To model`) {
+	if text := leading.After(""); strings.Count(text, "once every") != 1 || !strings.Contains(text, `missed. Zone "a" is assumed never to fail; a total outage of 4 h every 5 years would also miss the goal. To model`) {
 		t.Errorf("the second premise is not brief: %s", text)
 	}
 	raw, err := json.Marshal(all)

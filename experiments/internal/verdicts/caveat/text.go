@@ -174,8 +174,8 @@ func (l List) sentences(lang Language) (sentences []string) {
 	return sentences
 }
 
-// isBrief tells whether a caveat is a premise that follows another of the same scope. One break-even outage
-// is enough for a paragraph.
+// isBrief tells whether a caveat is a premise that follows another of the same scope. It gets one
+// sentence, so that the paragraph stays short.
 func (l List) isBrief(i int) bool {
 	if i == 0 || i == len(l) {
 		return false

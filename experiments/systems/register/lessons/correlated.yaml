@@ -1,5 +1,5 @@
 title: What are the fourth and fifth replica worth?
-conclusion: "On recorded failures, three replicas served {three: yield(users)} of the requests, four {four: yield(users)} and five {five: yield(users)}. With independent failures, five served {five-independent: yield(users)}."
+conclusion: "With a real cluster's shocks, three replicas served {three: yield(users)} of the requests, four {four: yield(users)} and five {five: yield(users)}. Without shocks, even three served {three-independent: yield(users)}."
 lesson: |
   A store is available while a majority of its replicas is up. Here its machines
   fail like those of a cluster at Los Alamos: every 22 days, for 2.3 hours. A
@@ -13,7 +13,7 @@ lesson: |
   But in that cluster, a quarter of the failures came in shocks. Every 67 days,
   four machines in five went down at once. Such a shock takes a majority of any
   group. In the cluster's records, three replicas are down for 689 minutes a year,
-  and five for 602. The fitted model gives about 700 for both.
+  and five for 602. The fitted model gives about 700 for both, which is 99.87%.
 
   This was the most correlated of 16 fleets. In the median one, the formula
   promised 0.9 nines too many for five replicas. So first keep replicas apart, and
@@ -52,12 +52,12 @@ reference:
     formula: majority(systems.db.replicas, faults.wear.life / (faults.wear.life + faults.wear.repair))
     tolerance: 0.05%
 figures:
-  - {kind: nines, y: yield(users), title: Recorded against independent failures}
+  - {kind: nines, y: yield(users), title: Failures with and without shocks}
 labels:
   variants:
-    three: Three, as recorded
-    four: Four, as recorded
-    five: Five, as recorded
+    three: Three, with shocks
+    four: Four, with shocks
+    five: Five, with shocks
     three-independent: Three, independent
     four-independent: Four, independent
     five-independent: Five, independent
