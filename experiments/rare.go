@@ -32,7 +32,11 @@ type Rarity struct {
 // Odds say how often an event happens in one part of a system.
 type Odds struct {
 	Chance float64 // that it happens at least once
-	Count  float64 // expected; an exact one is at the rate of the long run
+	Count  float64 // expected
+
+	// LongRun is Count at the rate of the long run, in which it does not matter that the part began
+	// as new. Exact may set it, and the time between events is then taken from it.
+	LongRun float64
 }
 
 // Computed tells whether a system of the scenario computes its measures without a run, as an hdfs with

@@ -21,6 +21,10 @@ type Plan struct {
 	Followed     int64                 // replications of each point whose series are kept
 	Confidence   float64               // of the intervals of SumUp; 0: the usual one
 
+	// MTBFOfMission makes an exact mtbf the length of a run divided by the events expected in it, as results
+	// folders up to format 5 have it. Otherwise it is that of the long run.
+	MTBFOfMission bool
+
 	sampled *sync.Map // what importance sampling has found so far; nil: nothing is kept
 }
 
@@ -164,7 +168,7 @@ func (p Plan) SumUp(runs []Run) *Result {
 	r.Digest = digest.Sum()
 	for i, point := range p.Points {
 		r.Variants[i] = Variant{Scenario: point.Scenario, Coordinates: point.Coordinates}
-		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed, p.Confidence}, rarities{point.Scenario, p.Seed, p.sampled})
+		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed, p.Confidence}, p.raritiesOf(point.Scenario))
 		m := r.Variants[i].metric(p.File.Study.Primary)
 		if p.Precision.Wanted() && m >= 0 && !r.Variants[i].Metrics[m].Computed && p.precision().Enough(r.Variants[i].Metrics[m].ByRuns()) {
 			metric := &r.Variants[i].Metrics[m]

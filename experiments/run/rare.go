@@ -29,6 +29,12 @@ type rarities struct {
 	scenario *experiments.Scenario
 	seed     uint64
 	sampled  *sync.Map // of the plan
+
+	ofMission bool // see Plan.MTBFOfMission
+}
+
+func (p *Plan) raritiesOf(s *experiments.Scenario) rarities {
+	return rarities{scenario: s, seed: p.Seed, sampled: p.sampled, ofMission: p.MTBFOfMission}
 }
 
 // sampled are the weights for both parts of experiments.Odds.
@@ -84,6 +90,9 @@ func (r *rarities) replace(m *Metric, how *experiments.Rarity, system string) (e
 	whole := func(chance float64) float64 { return dist.ChanceOf(float64(parts * dist.HazardOf(chance))) }
 	if m.Expression.Unit() == experiments.Between {
 		exact, weights = odds.Count, w.count
+		if odds.LongRun > 0 && !r.ofMission {
+			exact = odds.LongRun
+		}
 		whole = func(count float64) float64 { return float64(r.scenario.Window.Length()) / (parts * count) }
 	}
 	exact = stats.Round(exact)
@@ -126,7 +135,7 @@ func (r *rarities) sample(how *experiments.Rarity, key any) (w sampled) {
 // core and could not be interrupted.
 func (x *execution) prepare() error {
 	return parallel.Each(len(x.Points), x.Workers, func(point int) error {
-		r := rarities{x.Points[point].Scenario, x.Plan.Seed, x.sampled}
+		r := x.Plan.raritiesOf(x.Points[point].Scenario)
 		if r.scenario.Computed() {
 			return x.rows[point][0].recompute(r.scenario, x.Plan.Seed, x.Interrupted)
 		}

@@ -82,13 +82,12 @@ func (o *options) sampling(s *experiments.Scenario, why causes, r *experiments.R
 	return r, nil
 }
 
-// odds returns those of one group in a mission. Losses are counted at the rate of the long run, so that
-// the time between them is the MTTDL, whatever the mission. In one mission they are fewer, because
-// it begins without a failed disk.
+// odds returns those of one group in a mission. At the rate of the long run, the time between losses is
+// the MTTDL, whatever the mission. In one mission they are fewer, because it begins without a failed disk.
 func (c chain) odds(mission float64) experiments.Odds {
 	const doublings = 64 // of the mission, after which its beginning does not matter
-	count := math.Ldexp(c.expected(math.Ldexp(mission, doublings), true), -doublings)
-	return experiments.Odds{Chance: c.expected(mission, false), Count: count}
+	longRun := math.Ldexp(c.expected(math.Ldexp(mission, doublings), true), -doublings)
+	return experiments.Odds{Chance: c.expected(mission, false), Count: c.expected(mission, true), LongRun: longRun}
 }
 
 // apart tells whether losses are so rare that the groups of an array lose data
