@@ -107,10 +107,10 @@ func (s *ShockSampler) Sample(seed, number uint64) Sample {
 	}
 	if s.peers != nil {
 		scale := float64(s.peers.options.Arrays+1) / float64(missions)
-		s.sum.Losses *= scale
+		s.sum.Losses = float64(s.sum.Losses * scale)
 		if s.sum.Chance > 0 {
 			s.peers.Begin(func(purpose string) sim.Key { return sim.NewKey(seed, number, purpose, missions) })
-			s.sum.Chance *= scale * s.shareOfLoss()
+			s.sum.Chance = float64(s.sum.Chance * float64(scale*s.shareOfLoss()))
 		}
 	}
 	s.sum.Work = s.wear.work

@@ -144,7 +144,7 @@ func (t *sheetReader) describe(cells []string) []Column {
 	all := make([]Column, len(cells))
 	for i, cell := range cells {
 		h := parseHeading(cell)
-		all[i] = Column{Heading: cell, Name: fold(h.name), Unit: time.Duration(h.unit), index: i, decimal: t.Decimal}
+		all[i] = Column{Heading: cell, Name: fold(h.name), Unit: durationOf(h.unit), index: i, decimal: t.Decimal}
 		all[i].hasCommas = t.records != nil && t.records.cells.Comma == ','
 	}
 	return all
@@ -212,7 +212,7 @@ func isRule(cells []string) bool {
 func (t *sheetReader) readUnits(cells []string) (is bool) {
 	for i := range min(len(cells), len(t.bound)) {
 		if unit := unitOf(strings.Trim(cells[i], "()[] ")); unit > 0 {
-			t.bound[i].Unit, is = time.Duration(unit), true
+			t.bound[i].Unit, is = durationOf(unit), true
 		}
 	}
 	return is
@@ -248,4 +248,10 @@ func (t *sheetReader) end() error {
 	t.noticeEncodings()
 	t.noticeComments()
 	return t.checkValues()
+}
+
+// durationOf converts the nanoseconds of a unit.
+func durationOf(unit float64) time.Duration {
+	//nines:allow convert a unit is a whole number of nanoseconds, up to a year
+	return time.Duration(unit)
 }

@@ -38,7 +38,9 @@ func (m Model) Downtime(q Quorum) float64 {
 }
 
 // Quorum is a number of machines that are down at once, in a group of some size.
-type Quorum struct{ Down, Of int }
+type Quorum struct {
+	Down, Of int //nines:allow quantity they are indexes, up to groupMax
+}
 
 // state is what a model says of one moment. The length of repairs does not enter it.
 type state struct {

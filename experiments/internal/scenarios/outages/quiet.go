@@ -39,7 +39,8 @@ func (r *reader) doubtQuiet(entries []entry) {
 	share := float64(quiet) / float64(r.log.Length)
 	starts := float64(countStarts(entries))
 	// Each of the gaps between random starts is so long with the chance (1 - share)^(starts - 1).
-	if share > quietShareMin && starts > 1 && starts*dist.Exp(-(starts-1)*dist.HazardOf(share)) < quietChanceMax {
+	isUnlikely := starts > 1 && starts*dist.Exp(float64((1-starts)*dist.HazardOf(share))) < quietChanceMax
+	if share > quietShareMin && isUnlikely {
 		r.warn("no outage begins for %s, which is %.0f%% of the log and lowers every rate; check the times of line %d, or say when the fleet was watched with `from` and `to`",
 			sim.FormatDuration(roughly(quiet)), 100*share, stray.line)
 	}
