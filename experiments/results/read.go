@@ -187,7 +187,7 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 		o.Replications = m.Replications
 	}
 	s.Plan = run.NewPlan(file, o)
-	s.Plan.MTBFOfMission = s.Manifest.Format <= formatCaveats
+	s.Plan.FormerMTBF = s.Manifest.Format <= formatCaveats
 	return nil
 }
 

@@ -21,9 +21,9 @@ type Plan struct {
 	Followed     int64                 // replications of each point whose series are kept
 	Confidence   float64               // of the intervals of SumUp; 0: the usual one
 
-	// MTBFOfMission makes an exact mtbf the length of a run divided by the events expected in it, as results
-	// folders up to format 5 have it. Otherwise it is that of the long run.
-	MTBFOfMission bool
+	// FormerMTBF sums up mtbf as results folders up to format 5 have it: an exact one is the length of a run
+	// divided by the events expected in it, and none is withheld because its event never came twice.
+	FormerMTBF bool
 
 	sampled *sync.Map // what importance sampling has found so far; nil: nothing is kept
 }

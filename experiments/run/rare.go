@@ -30,11 +30,11 @@ type rarities struct {
 	seed     uint64
 	sampled  *sync.Map // of the plan
 
-	ofMission bool // see Plan.MTBFOfMission
+	formerMTBF bool // see Plan.FormerMTBF
 }
 
 func (p *Plan) raritiesOf(s *experiments.Scenario) rarities {
-	return rarities{scenario: s, seed: p.Seed, sampled: p.sampled, ofMission: p.MTBFOfMission}
+	return rarities{scenario: s, seed: p.Seed, sampled: p.sampled, formerMTBF: p.FormerMTBF}
 }
 
 // sampled are the weights for both parts of experiments.Odds.
@@ -90,7 +90,7 @@ func (r *rarities) replace(m *Metric, how *experiments.Rarity, system string) (e
 	whole := func(chance float64) float64 { return dist.ChanceOf(float64(parts * dist.HazardOf(chance))) }
 	if m.Expression.Unit() == experiments.Between {
 		exact, weights = odds.Count, w.count
-		if odds.LongRun > 0 && !r.ofMission {
+		if odds.LongRun > 0 && !r.formerMTBF {
 			exact = odds.LongRun
 		}
 		whole = func(count float64) float64 { return float64(r.scenario.Window.Length()) / (parts * count) }

@@ -173,7 +173,9 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 			metric.Interval = metric.Interval.With(metric.Interval.How().Qualified(DemandBiased))
 		}
 		rare.compute(&metric)
-		metric.qualifyLife(v.Scenario, runs, i)
+		if !rare.formerMTBF {
+			metric.qualifyLife(v.Scenario, runs, i)
+		}
 		metric.addResolutionError(v.Scenario)
 		metric.remark(v.Scenario, runs, i)
 		v.Metrics = append(v.Metrics, metric)
