@@ -12,6 +12,7 @@ import { useLabels } from "./labels.js";
 import { pack, plainName, unpack } from "./link.js";
 import { Panes } from "./panes.js";
 import { Player } from "./player.js";
+import { listenToRemote, stopIn } from "./remote.js";
 import { Runs } from "./runs.js";
 import { asked, attach, dismiss, fail, languageChosen, showPage, started } from "./shell.js";
 import { Sketching } from "./sketching.js";
@@ -30,6 +31,7 @@ const state = {
   running: /** @type {string | null} */ (null), // the last text that was right
   earlier: /** @type {string[]} */ ([]), // texts to undo to
   shown: /** @type {string[]} */ ([]),
+  stop: -1, // of the tour, as the address has it
   outline: /** @type {Outline | null} */ (null),
   frame: /** @type {Frame | null} */ (null),
   textError: /** @type {LocalizedError | null} */ (null), // about the text in the editor
@@ -43,15 +45,15 @@ const arrive = () => (lastVisit = { href: location.href, turn: 0 });
  * begin opens a scenario in the place of the one that there is.
  * @param {Source} source @param {Visit} visit
  */
-function begin({ name, text, opened, shown = [], design }, visit) {
+function begin({ name, text, opened, shown = [], design }, visit, stop = -1) {
   player.stop();
   return player.enqueueRestart(() => {
     editor.write(text);
     opened ??= lessons.find((lesson) => lesson.name === name)?.text ?? editor.text;
-    Object.assign(state, { home: false, name, visit, opened, running: null, earlier: sketching.begin(editor.text, design), shown, outline: null, frame: null });
+    Object.assign(state, { home: false, name, visit, opened, running: null, earlier: sketching.begin(editor.text, design), shown, stop, outline: null, frame: null });
     runs.leave();
     course.begin();
-    tour.begin();
+    tour.begin(stop);
     byId("challenge").open = byId("settings").open = false;
     byId("source").open = !sketching.active && !sketching.origin && !lessons.some((lesson) => lesson.name === name); // whoever brings a scenario works on its text
     scrollTo(0, 0);
@@ -206,6 +208,7 @@ async function address(brief) {
   const isNamed = brief && isLesson(editor.text);
   const parts = [[isNamed ? "lesson" : "name", state.name], ...state.shown.filter((name) => name).map((name) => ["show", name])];
   if (sketching.active) parts.push(["design", sketching.variant]);
+  else if (state.stop >= 0) parts.push(["stop", String(state.stop + 1)]);
   if (language !== "en" || (brief && languageChosen)) parts.push(["lang", language]);
   if (!isNamed) parts.push(["s", await pack(editor.text)]);
   return `${location.href.split("#")[0]}#${new URLSearchParams(parts)}`;
@@ -239,6 +242,7 @@ async function wanted(parts) {
   const design = parts.get("design") ?? undefined;
   if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown, design };
   if (parts.has("course")) return null;
+  parts.delete("stop");
   if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new LocalizedError(() => say("damagedLink"));
   if (!parts.has("lesson")) return usual;
   const lesson = lessons.find((lesson) => lesson.name === name);
@@ -253,7 +257,7 @@ async function follow() {
     if (visit === lastVisit) fail(error);
     return usual;
   }));
-  if (visit === lastVisit) await (scenario ? begin(scenario, visit) : goHome()); // else another address came while a link was unpacked
+  if (visit === lastVisit) await (scenario ? begin(scenario, visit, stopIn(asked())) : goHome()); // else another address came while a link was unpacked
 }
 
 /**
@@ -300,6 +304,10 @@ function show(frame) {
   const isAboutToRun = editor.text !== state.running && !state.textError;
   panes.show(state.outline, frame, { ...runs.overview, growing: runs.surveying || isAboutToRun }, player);
   tour.show(state.outline, runs.overview.stops ?? [], isShipped());
+  if (tour.destination !== state.stop) {
+    state.stop = tour.destination;
+    remember();
+  }
   if (player.now >= player.end && course.ended()) render();
 }
 
@@ -340,6 +348,7 @@ const tour = new Tour(player, {
   verdict: () => course.verdict,
   nextLesson,
 });
+listenToRemote(tour);
 const panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.enqueueRestart((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
 const typed = () => {
   dismiss();

@@ -149,6 +149,7 @@ const texts = {
   previous: ["Previous", "上一步"],
   backToTour: ["Back to the tour", "回到导览"],
   tourOffer: ["The tour stops the run at {1} moments, and explains them.", "导览会在 {1} 个时刻暂停运行并加以讲解。"],
+  tourKeys: ["Keys: ← → or Page Up, Page Down", "按键：← → 或 PgUp、PgDn"],
   tourWaits: ["Looking for the next moment in the run.", "正在运行中寻找下一个时刻。"],
   tourMissing: ["(Skipped, because it does not occur in this run: entry {1} of the tour.)", "（导览的第 {1} 项在本次运行中没有出现，已略去。）"],
   tourChanged: ["The tour is about the lesson without your changes. Going back to it removes them; “Undo” then restores them.", "导览讲的是未经修改的课程。回到导览会去掉你的修改，之后可用“撤销”恢复。"],

@@ -28,6 +28,7 @@ export class Tour {
   #shown = -1; // the stop whose caption stands
   #dismissed = -1; // the stop at which the viewer has left the tour
   #finished = false;
+  started = false; // the viewer has been in the tour, and may have left it
 
   /** @param {Player} player @param {Page} page */
   constructor(player, page) {
@@ -36,18 +37,49 @@ export class Tour {
     byId("next").onclick = () => this.#next();
     byId("leave-tour").onclick = () => this.#leave();
     byId("replay").onclick = () => this.replay();
-    byId("previous").onclick = () => this.#go(this.#place() >= 0 ? this.#place() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
+    byId("previous").onclick = () => this.#go(this.#preceding());
     // Whoever moves through time by hand has left the way to a stop.
     const leave = () => (this.#goal = this.#wanted = this.#dismissed = -1);
     for (const id of /** @type {const} */ (["play", "back", "step"])) byId(id).addEventListener("click", leave);
     byId("time").addEventListener("input", leave);
   }
 
-  begin() {
+  /** @param {number} wanted the stop to go to as soon as it is known, or -1 */
+  begin(wanted) {
     this.#stops = [];
-    this.#visited = this.#wanted = this.#goal = this.#dismissed = this.#shown = -1;
-    this.#finished = false;
+    this.#visited = this.#goal = this.#dismissed = this.#shown = -1;
+    this.#wanted = wanted;
+    this.#finished = this.started = false;
     byId("lab").classList.remove("touring");
+  }
+
+  get touring() {
+    return this.#wanted >= 0 || byId("lab").classList.contains("touring");
+  }
+
+  // destination is the stop at which the tour stands, or to which it is going; otherwise -1.
+  get destination() {
+    if (this.#wanted >= 0) return this.#wanted;
+    return this.touring ? this.#place() : -1;
+  }
+
+  /**
+   * step goes one stop on or back, and tells whether there is one. Unlike the button, it neither removes
+   * the viewer's changes nor begins again after the last stop, because a key is easily pressed once too often.
+   * @param {number} direction 1 or -1
+   */
+  step(direction) {
+    if (!this.#applies()) return false;
+    if (direction > 0 && this.#isAtEnd() && this.#goal < 0) {
+      this.#next();
+      return false;
+    }
+    let number = direction > 0 ? this.#following() : this.#preceding();
+    if (this.#wanted >= 0) number = this.#wanted + direction;
+    const beginsAgain = direction > 0 && number === 0 && (this.#finished || this.#place() >= 0);
+    if (beginsAgain || !this.#outline?.tour?.[number]) return false;
+    this.#go(number);
+    return true;
   }
 
   replay() {
@@ -66,6 +98,13 @@ export class Tour {
 
   #place() {
     return this.#goal >= 0 ? this.#goal : this.#current();
+  }
+
+  // preceding is the stop at which the viewer has left the tour, or else the one before this instant.
+  #preceding() {
+    const from = this.#place();
+    if (from < 0) return this.#stops.map(({ at }) => at < this.player.now).lastIndexOf(true);
+    return from === this.#dismissed ? from : from - 1;
   }
 
   // following begins again after the last stop.
@@ -91,6 +130,7 @@ export class Tour {
     const stop = this.#stops[number];
     this.#wanted = stop || this.#complete ? -1 : number;
     this.#dismissed = -1;
+    this.started = true;
     byId("lab").classList.add("touring");
     if (stop) {
       this.#visited = this.#goal = number;
@@ -156,7 +196,8 @@ export class Tour {
    */
   #arrive(outline) {
     if (!this.#stops[this.#goal] || this.#goal === this.#current()) this.#goal = -1;
-    if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(this.#wanted);
+    if (!this.#applies() || !outline.tour?.[this.#wanted]) this.#wanted = -1; // an address can name any stop
+    if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(Math.min(this.#wanted, this.#stops.length - 1));
     const current = this.#goal < 0 ? this.#current() : -1;
     if (current >= 0 && current === this.#dismissed) return -1;
     const stop = this.#stops[current];
