@@ -10,12 +10,23 @@ import (
 	"nines/experiments/internal/scenarios/mistake"
 )
 
+// Exam returns what is run to grade a scenario, which must have a challenge. Its variants are the trials.
+func Exam(file *experiments.File, reg *experiments.Registry) (*experiments.File, error) {
+	return decode.Tree(file.Name, course.ChallengeOf(file).Exam(written(file)), reg)
+}
+
+// written returns the tree of a scenario with its files, but without defaults. A default may not fit
+// a trial, as the batches of a steady state do not fit one that terminates.
+func written(file *experiments.File) *document.Node {
+	return course.With(file.Written, "files", file.Tree.Get("files"))
+}
+
 // Check returns what is wrong with the challenge of a scenario, which must have one: goals and
 // trials that do not fit, and paths that students may change but no scenario can have.
 // The error is a *document.Errors.
 func Check(file *experiments.File, reg *experiments.Registry) error {
 	c := course.ChallengeOf(file)
-	if _, err := decode.Tree(file.Name, c.Exam(file.Tree), reg); err != nil {
+	if _, err := Exam(file, reg); err != nil {
 		return err
 	}
 	r := new(document.Reader)
@@ -23,7 +34,7 @@ func Check(file *experiments.File, reg *experiments.Registry) error {
 		if course.At(file.Tree, rule.Path) != nil {
 			continue
 		}
-		probe := course.With(file.Tree, rule.Path, &document.Node{Kind: document.Null, Pos: rule.Key().Pos})
+		probe := course.With(written(file), rule.Path, &document.Node{Kind: document.Null, Pos: rule.Key().Pos})
 		_, err := decode.Tree(file.Name, c.Exam(probe), reg)
 		all, wrong := errors.AsType[*document.Errors](err)
 		for i := 0; wrong && i < len(all.List); i++ {

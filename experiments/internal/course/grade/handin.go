@@ -52,7 +52,7 @@ func read(file *experiments.File, name string, raw []byte, reg *experiments.Regi
 }
 
 func newHandIn(c *course.Challenge, file *experiments.File, student *document.Node, reg *experiments.Registry) *handIn {
-	teacher := course.With(file.Written, "files", file.Tree.Get("files"))
+	teacher := written(file)
 	if links := teacher.Get("links"); student.Get("links") == nil && links != nil && links.Pos == (document.Position{}) {
 		student = course.With(student, "links", links) // the usual ones, which the decoder has added
 	}
