@@ -59,4 +59,5 @@ const (
 	FigureBars         = "bars"
 	FigureTasks        = "tasks"
 	FigureRoutes       = "routes"
+	FigureHistory      = "history"
 )

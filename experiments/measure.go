@@ -46,6 +46,9 @@ type Measure struct {
 	Phases []string
 	// Hauls returns the bytes behind the measure, for the figure "routes"; nil: there are none.
 	Hauls func(o *Observation, args Arguments) []Haul
+	// History returns the operations that a check judges, for the figure "history"; nil: it is no such check.
+	// Checks with the same first argument return the same operations.
+	History func(o *Observation, args Arguments) history.History
 	// Contacts counts failures among the first requests of clients after a fault, for
 	// a share that may depend on how often clients ask; nil: it does not.
 	Contacts func(o *Observation, args Arguments) []Sample

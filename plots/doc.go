@@ -31,6 +31,7 @@
 //	Budget        totals against a limit, and the parts of one
 //	Tasks         which machine worked on what, and when
 //	Routes        where bytes went: how many stayed, and how many crossed the network
+//	Histories     what each user of a store saw, and which checks allow that
 //	SpaceTime     who said what to whom, and when
 //
 // A figure must be true without its caption, because papers drop that. A marker stands

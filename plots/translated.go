@@ -99,6 +99,10 @@ func (t Translated) labelled(figure Figure) Figure {
 		f.Axis = cmp.Or(f.Axis, "simulated time")
 		say(&f.Title, &f.Axis)
 		return f
+	case Histories:
+		f.Axis = cmp.Or(f.Axis, "simulated time")
+		say(&f.Title, &f.Axis)
+		return f
 	case Routes:
 		f.From, f.To = cmp.Or(f.From, "from"), cmp.Or(f.To, "to")
 		say(&f.Title, &f.From, &f.To)

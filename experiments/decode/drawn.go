@@ -72,6 +72,9 @@ func (k *sketch) add(s *experiments.Scenario, e experiments.Expression, names *[
 		name = s.AddSeries(activity.TaskSeries(e))
 	case k.kind.needs == needHauls:
 		name = s.AddSeries(activity.HaulSeries(e))
+	case k.kind.needs == needHistory:
+		s.AddMeasure(e) // so that runs keep their histories
+		name = s.AddSeries(activity.HistorySeries(e))
 	default:
 		s.AddMeasure(e)
 	}
@@ -194,6 +197,8 @@ func (kind FigureKind) suits(e experiments.Expression) error {
 		return fmt.Errorf("%s has no tasks to draw: the figure needs a measure of jobs, such as makespan", m.Name)
 	case kind.needs == needHauls && m.Hauls == nil:
 		return fmt.Errorf("%s does not record the source and destination of bytes: the figure needs a measure such as moved", m.Name)
+	case kind.needs == needHistory && m.History == nil:
+		return fmt.Errorf("%s has no history to draw: the figure needs a check of single operations, such as linearizable", m.Name)
 	}
 	return nil
 }

@@ -1,6 +1,11 @@
 package decode
 
-import "nines/experiments"
+import (
+	"strconv"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/activity"
+)
 
 // FigureKind is a sort of figure, as explained to authors.
 type FigureKind struct {
@@ -25,6 +30,7 @@ const (
 	needPair                // two measures
 	needTasks               // the tasks behind a measure, in one run
 	needHauls               // the bytes behind a measure, in one run
+	needHistory             // the operations behind a check, in one run
 )
 
 // FigureKinds returns the figures that a scenario may ask for.
@@ -81,6 +87,12 @@ func FigureKinds() []FigureKind {
 			Doc: "Where the bytes that a MapReduce job transferred went in the first run. Ribbons lead from senders to receivers, and their colour " +
 				"tells whether the bytes stayed on their machine, stayed at their site, or went to another site. The variants are " +
 				"stacked, on one scale. In a large cluster, the machines of a site are drawn as one."},
+		{Name: experiments.FigureHistory, needs: needHistory, keys: []string{"y"}, by: []string{"variant"},
+			Example: "{kind: history, y: [linearizable(story), causal(story)]}",
+			Doc: "The history that some consistency checks judge in the first run, with a lane for each user and a bar for each operation. " +
+				"The verdicts stand above the lanes. The witness of the last violated check is marked, so list the checks from strong to weak. " +
+				"The variants are stacked, on one time axis. A history may have up to " + strconv.Itoa(activity.OperationsMax) + " operations: check a workload " +
+				"that has a `script` and keys of its own. `names` can rename users and keys, as in {user 1: Ann, key 100: x}."},
 	}
 }
 

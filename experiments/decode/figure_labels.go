@@ -16,7 +16,7 @@ func (g *figuring) labelParams() []param.Param {
 			for _, item := range g.oneOrMore(n) {
 				l.Y = append(l.Y, g.label(item))
 			}
-		}), Doc: "the label of the y axis; the unit is appended; a list labels several panels or sheets in order; not for `tasks` and `routes`"},
+		}), Doc: "the label of the y axis; the unit is appended; a list labels several panels or sheets in order; not for `tasks`, `routes` and `history`"},
 		{Name: "names", Value: param.Custom("map", func(n *document.Node) {
 			l.Names = make(map[string]string)
 			for _, entry := range g.Entries(n) {
@@ -44,7 +44,7 @@ func (kind FigureKind) labelKeys() []string {
 	switch kind.Name {
 	case experiments.FigureBars, experiments.FigureDifferences:
 		return []string{"y-label", "names", "caption"}
-	case experiments.FigureTasks:
+	case experiments.FigureTasks, experiments.FigureHistory:
 		return []string{"x-label", "names", "caption"}
 	case experiments.FigureRoutes:
 		return []string{"names", "caption"}

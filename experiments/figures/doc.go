@@ -4,7 +4,7 @@
 //	    │
 //	    ▼                        metrics ──▶ curve, nines, bars, plane, frontier
 //	experiments.Figure ── runs ──┤ series ──▶ timeline, distribution
-//	                             │ first run ──▶ tasks, routes
+//	                             │ first run ──▶ tasks, routes, history
 //	                             └ pairs ──▶ differences
 //	                                              │
 //	                        plots.Figure ◀────────┘ ──▶ plots/1-plane-yield-stale.svg, .csv
@@ -61,6 +61,11 @@
 // one; totals stay exact. The folder and the CSV have only what is drawn. Systems that share a
 // machine count as one, with the name of the first. If all sites have "rack" in their names, the
 // words are "same rack" and "other rack".
+//
+// # Histories
+//
+// A check of your own needs History. A history of more than 30 operations is not drawn, because
+// a part of it would not explain the verdicts.
 //
 // # Glossary
 //

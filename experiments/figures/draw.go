@@ -130,6 +130,8 @@ func (p *picture) draw() {
 		p.firstRuns("tasks", p.tasks)
 	case experiments.FigureRoutes:
 		p.firstRuns("bytes", p.routes)
+	case experiments.FigureHistory:
+		p.histories()
 	}
 	for _, why := range p.style.Refusals {
 		p.missing = append(p.missing, Missing{Number: p.number, Kind: p.Kind, Why: why, IsRefused: true})

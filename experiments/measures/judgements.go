@@ -28,6 +28,7 @@ func rules() (all []*experiments.Measure) {
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				return judgeHistory(o, rule, args["of"])
 			},
+			History: drawnHistory,
 			Example: rule.Name + "(store)", Doc: rule.Doc + " If you name a system, all operations on it are checked, whoever sent them. If you name a workload, " +
 				"nines checks the responses that its clients saw, which services and caches in between can change. A run without a violation does not prove that the guarantee always holds.",
 		})

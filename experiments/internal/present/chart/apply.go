@@ -59,6 +59,9 @@ func (s *Style) worded(figure plots.Figure) plots.Figure {
 	case plots.Routes:
 		f.Names = s.legend(namesOf(f.Panels, func(p *plots.Traffic) *string { return &p.Name }), false).Names
 		return f
+	case plots.Histories:
+		maps.Copy(f.Names, s.legend(namesOf(f.Panels, func(p *plots.History) *string { return &p.Name }), false).Names)
+		return f
 	case plots.Plane:
 		return s.plane(f)
 	}

@@ -27,7 +27,7 @@ func TestCatalog(t *testing.T) {
 	}
 	seen, sections, reached := map[phrase]string{}, map[string]bool{}, map[string]bool{wholeTexts: true}
 	narrow := regexp.MustCompile(`\p{Han}[,;:?!]|\p{Han}\.$`)
-	for _, section := range strings.Fields("sort request hop what end box arrow quantity format alias brief resource check caveat left-out") { // pages ask for them by Part and Format
+	for _, section := range strings.Fields("sort request hop what end box arrow quantity format alias brief resource check caveat left-out history") { // pages ask for them by Part and Format
 		reached[section] = true
 	}
 	for _, e := range all {

@@ -1,4 +1,4 @@
-// Package activity records the data of one run for the figures "tasks" and "routes".
+// Package activity records the data of one run for the figures "tasks", "routes" and "history".
 // It reduces the run to what a figure has room for, and encodes that as the
 // samples of a series, which a results folder stores like any other.
 //
@@ -25,6 +25,15 @@
 //
 // Names are stored because they are known only once a simulation is set up, and
 // nines plot draws a folder without simulating.
+//
+// A HistorySeries, which ReadHistory decodes, has tags of its own. Texts are packed like names.
+//
+//	Den          X            Num
+//	1            verdict      operations in all; the verdict is 0 undecided, 1 holds, 2 violated
+//	2            0            the number of a user: the next samples belong to that user
+//	3            0            more of the name of the user's workload
+//	4, 5, 6, 7   0            more of the last operation's verb, keys, argument and result
+//	8 + flags    beginning    length of an operation; flags is 2 × (0 ok, 1 refused, 2 unknown) + 1 if in the witness
 //
 // # Glossary
 //

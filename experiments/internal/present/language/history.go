@@ -1,0 +1,77 @@
+package language
+
+import (
+	"slices"
+	"strconv"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/activity"
+	"nines/nodes/ask"
+)
+
+// histories is the catalog section for the single words in the diagram of a history.
+const histories = "history"
+
+// HistoryWords words the diagram of a history, for figures and for the lab alike.
+type HistoryWords struct {
+	Language Language
+	// Rename returns an author's name for "user 1" or "key 3", or else the text itself.
+	Rename func(string) string
+}
+
+// own returns the author's name in the language, or else the usual one.
+func (w HistoryWords) own(english, usual string) string {
+	if name := w.Rename(english); name != english {
+		return w.Language.Part(histories, name)
+	}
+	return usual
+}
+
+// User names a lane. It names the workload too if the history has several.
+func (w HistoryWords) User(h activity.History, user activity.User) string {
+	number := strconv.FormatInt(user.Number, 10)
+	name := func(l Language) string {
+		if slices.ContainsFunc(h.Users, func(other activity.User) bool { return other.Load != user.Load }) {
+			return l.Format("user {1} of {2}", number, user.Load)
+		}
+		return l.Format("user {1}", number)
+	}
+	return w.own(name(English), name(w.Language))
+}
+
+// Operation labels a bar: "write x = 1", "read x: nothing".
+func (w HistoryWords) Operation(op activity.Operation) string {
+	l := w.Language
+	label := l.Part(histories, op.Verb) + " " + w.own(English.Format("key {1}", op.Key), l.Format("key {1}", op.Key))
+	if op.Argument != "" {
+		label += " = " + op.Argument
+	}
+	response := op.Result
+	switch op.Outcome {
+	case ask.Fail:
+		response = "refused"
+	case ask.Unknown:
+		response = "no response"
+	}
+	if response == "" {
+		return label
+	}
+	return l.Format("{1}: {2}", label, l.Part(histories, response))
+}
+
+// Check states a verdict: "causal: yes".
+func (w HistoryWords) Check(c activity.Check) string {
+	verdict := "undecided"
+	switch c.Verdict {
+	case experiments.Holds:
+		verdict = "yes"
+	case experiments.Violated:
+		verdict = "no"
+	}
+	return w.Language.Format("{1}: {2}", w.Language.Part(histories, c.Rule), w.Language.Part(histories, verdict))
+}
+
+// Mark explains the mark of a witness.
+func (w HistoryWords) Mark() string {
+	return w.Language.Part(histories, "operations that violate the marked check")
+}
