@@ -26,6 +26,7 @@ type Record struct {
 	Events   []Happening `json:"events"`
 	Verdicts []Verdict   `json:"verdicts"` // once the run is over
 	Totals   []Total     `json:"totals"`   // likewise
+	History  *History    `json:"history"`  // likewise; nil: none is drawn
 	Digest   uint64      `json:"-"`
 }
 
@@ -161,6 +162,9 @@ func (s *survey) record(seen *experiments.Observation, over bool) (r Record) {
 			where = seen.Machines[c.Machine]
 		}
 		r.Events = append(r.Events, Happening{Text{c.Event, language.Chinese.Event(c.Event)}, where, instantOf(c.From), until(c.To)})
+	}
+	if over {
+		r.History = historyOf(s.file, seen)
 	}
 	for _, e := range seen.Scenario.Measures {
 		switch {

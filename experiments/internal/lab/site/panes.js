@@ -64,7 +64,7 @@ export class Panes {
     const [flights, request] = [new Flights(element("canvas")), element("div.request")];
     flights.canvas.dataset.name = "messages";
     const head = element("div.head", choosers, back, meaning, scene.links);
-    const pane = element("section.pane", head, scene.sites, graph.picture, request, panels, record.latest, flights.canvas);
+    const pane = element("section.pane", head, scene.sites, graph.picture, request, panels, record.history.figure, record.latest, flights.canvas);
     const notes = element("section.record", element("h2"), record.hand, record.own, record.verdicts, record.events, scene.messages);
     return Object.assign(pane, { views: { choosers, meaning, back, scene, graph, flights, request, panels, record, notes } });
   }

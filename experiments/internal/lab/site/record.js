@@ -1,5 +1,6 @@
 // A record is what a run has done over time. It is shown up to the instant on screen.
 import { element, fill } from "./dom.js";
+import { HistoryView } from "./history.js";
 import { label } from "./labels.js";
 import { clock, pick, print, say } from "./texts.js";
 /** @import { Position } from "./player.js" */
@@ -9,6 +10,7 @@ export class RecordView {
   constructor() {
     this.latest = element("div.latest"); // stands below the picture, and the rest below the controls
     this.latest.dataset.name = "totals";
+    this.history = new HistoryView();
     this.hand = element("ol.operations.by-hand");
     this.own = element("div");
     this.own.role = "status";
@@ -17,7 +19,9 @@ export class RecordView {
   }
 
   /** @param {Scene} scene @param {RunRecord | undefined} record @param {Position} position */
-  show(scene, record, { now, end, key }) {
+  show(scene, record, position) {
+    const { now, end, key } = position;
+    this.history.show(record?.history, position);
     const operations = scene.operations ?? [];
     fill(this.hand, operations, () => operations.slice(-4).map((op) => operation(op, end)));
     fill(this.own, scene.violation, () => [scene.violation && verdict(scene.violation, end)]);
