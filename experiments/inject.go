@@ -259,7 +259,8 @@ func (j *injector) length(n uint64) (length time.Duration, ends bool) {
 // targets resolves whom episode n hits; more is false where a rolling fault
 // has been everywhere.
 func (j *injector) targets(n, turn uint64) (targets [][]nodes.ID, more bool) {
-	if targets, more = j.aims(n, turn); more {
+	targets, more = j.aims(n, turn)
+	if more {
 		targets = j.withTenants(targets)
 	}
 	return targets, more

@@ -87,7 +87,8 @@ func Cells(r io.Reader, q Query, s Sheet) (Result, error) {
 	err := t.begin(r)
 	for err == nil {
 		var cells []string
-		if cells, err = t.next(); err == nil {
+		cells, err = t.next()
+		if err == nil {
 			err = t.add(cells)
 		}
 	}

@@ -39,7 +39,8 @@ func written(t *testing.T) (all []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if all = append(all, doc.Root.Get("title").Text); slices.Contains(course.Lessons, name) || slices.Contains([]string{"replicas", "repair-or-replicate", "correlated"}, name) {
+		all = append(all, doc.Root.Get("title").Text)
+		if slices.Contains(course.Lessons, name) || slices.Contains([]string{"replicas", "repair-or-replicate", "correlated"}, name) {
 			all = append(all, ofCourse(doc.Root)...)
 		}
 	}

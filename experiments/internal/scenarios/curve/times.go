@@ -205,7 +205,8 @@ func Narrow(text string) string {
 
 // plain evens out the characters and blanks of a cell.
 func plain(text string) string {
-	if text = Narrow(text); strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+	text = Narrow(text)
+	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
 		text = fromChinese(text)
 	}
 	return strings.Join(strings.Fields(text), " ")

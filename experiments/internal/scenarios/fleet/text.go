@@ -65,7 +65,8 @@ func (f *Fit) parseLine(line string) (err error) {
 	switch key, values, _ := strings.Cut(line, ": "); key {
 	case "log":
 		var length string
-		if _, err = fmt.Sscanf(line, logLine, &f.Machines, &f.Outages, &length); err == nil {
+		_, err = fmt.Sscanf(line, logLine, &f.Machines, &f.Outages, &length)
+		if err == nil {
 			f.Length, err = parseSeconds(length)
 		}
 	case "whole":

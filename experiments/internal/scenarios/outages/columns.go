@@ -171,7 +171,8 @@ func (c *chooser) usual(r role) []int {
 		found := c.where(func(column dist.Column) bool {
 			return pattern.MatchString(column.Name) && (column.Name != "" || column.Unit != 0)
 		})
-		if found = slices.DeleteFunc(found, func(i int) bool { return c.taken[i] }); len(found) > 0 {
+		found = slices.DeleteFunc(found, func(i int) bool { return c.taken[i] })
+		if len(found) > 0 {
 			return found
 		}
 	}

@@ -59,7 +59,8 @@ func (r *reader) finish() error {
 	if err != nil {
 		return err
 	}
-	if entries = r.clip(entries, p); len(entries) == 0 {
+	entries = r.clip(entries, p)
+	if len(entries) == 0 {
 		return fmt.Errorf("no outage lies in the period %v: correct `from` and `to`", p)
 	}
 	if err := r.checkFleet(entries); err != nil {
@@ -78,7 +79,7 @@ func count(n int, thing string) string {
 	return words.Count(words.Grouped(n), thing)
 }
 
-// entries returns what the rows mean, in the order of the file. An open outage ends when it begins, for now.
+// entries returns what the rows mean, in the order of the file. An open outage ends when it begins, until clip extends it.
 func (r *reader) entries() ([]entry, error) {
 	all, ends := make([]entry, len(r.rows)), r.ends()
 	for i, row := range r.rows {
@@ -116,9 +117,11 @@ func (r *reader) readBound(text string) bound {
 	if text == "" {
 		return b
 	}
-	if b.reading, b.form = r.number(r.down.Column, 0, text); b.form == unknown || r.times.form == dates {
+	b.reading, b.form = r.number(r.down.Column, 0, text)
+	if b.form == unknown || r.times.form == dates {
 		var isDate bool
-		if b.reading, isDate = r.date(0, text); isDate {
+		b.reading, isDate = r.date(0, text)
+		if isDate {
 			b.form = dates
 		} else {
 			b.form = unknown
@@ -151,10 +154,12 @@ func (r *reader) period(entries []entry, from, to bound) (p period, err error) {
 	if p.isDated {
 		p.from = first
 	}
-	if p.from, err = r.boundOr(p.from, "from", from, p.isDated); err != nil {
+	p.from, err = r.boundOr(p.from, "from", from, p.isDated)
+	if err != nil {
 		return p, err
 	}
-	if p.to, err = r.boundOr(p.to, "to", to, p.isDated); err != nil {
+	p.to, err = r.boundOr(p.to, "to", to, p.isDated)
+	if err != nil {
 		return p, err
 	}
 	switch {

@@ -130,17 +130,20 @@ func (r *reader) take(line int, cells []string) (err error) {
 		return fmt.Errorf("a log may have at most %s outages: export a shorter period, or choose rows with `where`", words.Grouped(RowsMax))
 	}
 	next := row{line: int32(line)}
-	if next.machine, err = r.machineOf(cells[r.machine.index]); err != nil {
+	next.machine, err = r.machineOf(cells[r.machine.index])
+	if err != nil {
 		return err
 	}
 	down, end := r.down.text(cells), r.end().text(cells)
 	if down == "" {
 		return fmt.Errorf("the outage has no start under %v: fill it in, or remove the row", r.down)
 	}
-	if next.down, err = r.times.read(r.down, line, down); err != nil {
+	next.down, err = r.times.read(r.down, line, down)
+	if err != nil {
 		return err
 	}
-	if next.open = meansOpen(end); !next.open {
+	next.open = meansOpen(end)
+	if !next.open {
 		next.end, err = r.ends().read(r.end(), line, end)
 	}
 	r.rows = append(r.rows, next)
