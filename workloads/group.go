@@ -47,11 +47,17 @@ type closed struct {
 // desk is the client machine of a group at one site. It runs no protocol of
 // its own: it is where requests are sent from and answers come back to.
 type desk struct {
+	seat
 	group   *Group
-	site    string
-	asks    string // the name of the only machine that it may ask; empty: any
 	machine nodes.ID
 	caller  *ask.Caller
+}
+
+// seat says where clients are and whom they may ask. Clients with equal seats share a desk.
+type seat struct {
+	site  string
+	local bool   // they ask only the machines at their site, if it has any
+	asks  string // the name of the only machine that they may ask; empty: any
 }
 
 // Caller returns what makes the calls of the machine's clients; nil before its start.
@@ -61,7 +67,7 @@ func (d *desk) Caller() *ask.Caller { return d.caller }
 func (d *desk) Start(env *nodes.Env) {
 	l := &d.group.load
 	port, stays := l.Port, l.Pinned
-	if there := port.At(d.site); l.chained() && len(there.Machines) > 0 {
+	if there := port.At(d.site); d.local && len(there.Machines) > 0 {
 		port, stays = there, true
 	}
 	if d.asks != "" {
@@ -110,7 +116,7 @@ func Start(e *sim.Engine, c *nodes.Cluster, number, groups uint64, l Load) *Grou
 		g.runScript()
 		return g
 	}
-	g.openDesk(l.Site, "")
+	g.openDesk(seat{site: l.Site})
 	if l.Open != nil {
 		if l.Open.ReadBack != nil {
 			g.rereads = e.Source("load "+l.Name+" read-back", sim.NoEntity)
@@ -122,19 +128,22 @@ func Start(e *sim.Engine, c *nodes.Cluster, number, groups uint64, l Load) *Grou
 	return g
 }
 
-// openDesk returns the group's client machine at a site, for those who ask one machine or any.
-func (g *Group) openDesk(site, asks string) *desk {
+// openDesk returns the group's client machine for a seat.
+func (g *Group) openDesk(at seat) *desk {
 	for _, d := range g.desks {
-		if d.site == site && d.asks == asks {
+		if d.seat == at {
 			return d
 		}
 	}
-	d := &desk{group: g, site: site, asks: asks}
+	d := &desk{group: g, seat: at}
 	name := "load " + g.load.Name
 	if len(g.desks) > 0 {
-		name += "/" + site + asks
+		name += "/" + at.site + at.asks
 	}
-	d.machine = g.cluster.Add(nodes.Spec{Name: name, Site: site, Boot: func() nodes.Protocol { return d }}).ID()
+	if at.local && g.load.ByUsers() { // the same site may also have a desk for steps that name none
+		name += " (local)"
+	}
+	d.machine = g.cluster.Add(nodes.Spec{Name: name, Site: at.site, Boot: func() nodes.Protocol { return d }}).ID()
 	g.desks = append(g.desks, d)
 	return d
 }

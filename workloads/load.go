@@ -108,6 +108,7 @@ type Step struct {
 	Body *ask.Transaction
 
 	// User is who sends it, from 1, as the users of an open load do; 0: a client of its own.
+	// A user remains the same client from one Site to the next.
 	User int64
 	// Number addresses the random draws of a step with a User: they are those of this
 	// arrival of an open load of the same name, from 1. 0 is its place in the script.

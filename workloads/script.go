@@ -20,7 +20,7 @@ func (g *Group) runScript() {
 		if step.Site != "" && len(g.load.Port.At(step.Site).Machines) == 0 {
 			panic("workloads: load " + g.load.Name + " has no machine to call at " + step.Site)
 		}
-		g.openDesk(cmp.Or(step.Site, g.load.Site), step.Asks)
+		g.openDesk(g.seatOf(&step))
 	}
 	s := &script{group: g}
 	if g.load.chained() {
@@ -31,6 +31,12 @@ func (g *Group) runScript() {
 		cause := sim.NewCause(g.source, uint64(cmp.Or(step.Number, int64(i+1))-1))
 		g.engine.ScheduleAs(cause, step.At, s, sim.Event{Kind: g.arrival, Arg: uint64(i)})
 	}
+}
+
+// seatOf returns where the client of a step is. A user who names no site chooses among all
+// machines, as those of an open load do.
+func (g *Group) seatOf(step *Step) seat {
+	return seat{site: cmp.Or(step.Site, g.load.Site), local: step.Site != "" || g.load.chained(), asks: step.Asks}
 }
 
 // schedule arranges for the current step to begin, if there is one: strictly
@@ -52,7 +58,7 @@ func (s *script) Handle(_ *sim.Engine, ev sim.Event) {
 	if step.User > 0 {
 		o.Client, asker = uint64(step.User-1), g
 	}
-	g.invoke(g.openDesk(cmp.Or(step.Site, g.load.Site), step.Asks), o, asker)
+	g.invoke(g.openDesk(g.seatOf(step)), o, asker)
 }
 
 // Answered goes on to the next step, or tries the same one again.

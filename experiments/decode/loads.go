@@ -219,7 +219,9 @@ func (g *loading) callee(n *document.Node) {
 
 // checkPinned reports pinned clients without a site.
 func (g *loading) checkPinned(f *document.Fields) {
-	if l := g.load; l.Pinned && f.Get("at") == nil && (len(l.Script) == 0 || l.ByUsers()) {
+	l := g.load
+	userWithoutSite := slices.ContainsFunc(l.Script, func(s workloads.Step) bool { return s.User > 0 && s.Site == "" })
+	if l.Pinned && f.Get("at") == nil && (len(l.Script) == 0 || userWithoutSite) {
 		g.Report(f.Get("pinned"), "pinned clients need a site, but this workload has none", "say where they are, such as at: A")
 	}
 }
@@ -354,8 +356,8 @@ func (g *loading) script(n *document.Node) {
 			g.Errorf(item, "either all steps name their user, or none does")
 		case user == nil && step.Number > 0:
 			g.Errorf(item.Get("number"), "%q applies only to a step with %q", "number", "user")
-		case user != nil && (step.Site != "" || step.Repeat > 1):
-			g.Errorf(user, "a step with `user` cannot have `site` or `repeat`: use the workload's keys `at` and `retry`")
+		case user != nil && step.Repeat > 1:
+			g.Errorf(user, "a step with `user` cannot have `repeat`: use the workload's key `retry`")
 		}
 		*steps = append(*steps, step)
 	}
@@ -368,7 +370,7 @@ func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Pa
 		{Name: "at", Value: instant(&step.At), Needed: true, Doc: "the earliest time at which the operation is sent"},
 		{Name: "site", Value: param.Custom("site", func(n *document.Node) { step.Site = d.Site(n) }), Doc: "the site of the client, which calls a machine at that site; default: any machine"},
 		{Name: "machine", Value: param.Text(&step.Asks), Doc: "the machine to call, such as store.A1; default: any machine at the step's site"},
-		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "the user who sends the operation: 1, 2 and so on. Steps with users do not wait for each other, and choose machines as the users of an open-loop workload do"},
+		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "the user who sends the operation: 1, 2 and so on. Checks such as `read-your-writes` follow a user from step to step, and from site to site. Steps with users do not wait for each other. Without `site` and `machine`, they choose machines as the users of an open-loop workload do; default: each step is a client of its own"},
 		{Name: "number", Value: param.Int(&step.Number, 1, workloads.OperationsMax), Doc: "with `user`: the step gets the same random message delays and losses as the operation with this number in an open-loop workload; nines hunt sets it where a counterexample depends on them; default: the step's position in the script"},
 		{Name: "level", Value: param.Custom("text", func(n *document.Node) { step.Level = &ask.Level{Name: d.String(n)} }), Doc: "the consistency level of the operation, if the store has levels; default: the workload's `read-level` or `write-level`"},
 		{Name: "endpoint", Value: param.Custom("text", func(*document.Node) {}), Doc: "the endpoint to call, if the service has endpoints; default: the first"},

@@ -122,7 +122,7 @@ func (p *plan) script(seen *experiments.Observation) {
 			}
 			if l.Load.ByUsers() {
 				one.Asks, one.Number = l.Load.Script[i].Asks, int64(op.Cause.Count())+1
-				one.Level = l.Load.Script[i].Level
+				one.Level, one.Site = l.Load.Script[i].Level, l.Load.Script[i].Site
 			}
 			p.steps = append(p.steps, step{l.Load.Name, one})
 		}
@@ -194,6 +194,9 @@ func stepNode(s workloads.Step) *document.Node {
 		key = texts(append([]uint64{s.Key}, s.More...))
 	}
 	n := with(with(with(nil, "at", duration(s.At.Sub(sim.Start))), "user", text(s.User)), s.Verb.Name, key)
+	if s.Site != "" {
+		n = with(n, "site", text(s.Site))
+	}
 	if s.Asks != "" {
 		n = with(n, "machine", text(s.Asks))
 	}
