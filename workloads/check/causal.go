@@ -11,6 +11,9 @@ const (
 	causal            = "causal"
 	monotonicWrites   = "monotonic-writes"
 	writesFollowReads = "writes-follow-reads"
+
+	readYourWritesCausal = readYourWrites + "-causal"
+	monotonicReadsCausal = monotonicReads + "-causal"
 )
 
 // budgetsMax limits the work for all keys together, because the search for each
@@ -29,21 +32,31 @@ const budgetsMax = 32
 func Causal(h history.History, budget int64) Verdict {
 	g := newGraph(h)
 	g.verdict = worse(g.verdict, g.uncaused)
-	return g.forbid(causal, budget, "*n*o")
+	return aboutSessions(h, g.forbid(causal, budget, "*n*o"))
 }
 
 // MonotonicWrites checks that a client that has read a write also sees the earlier
 // writes of the same writer, and sees them as earlier (Terry et al., 1994). Budget
 // and keys are as in [Causal].
 func MonotonicWrites(h history.History, budget int64) Verdict {
-	return newGraph(h).forbid(monotonicWrites, budget, "nro", "*nwro")
+	return aboutSessions(h, newGraph(h).forbid(monotonicWrites, budget, "nro", "*nwro"))
 }
 
 // WritesFollowReads checks that a client that has read a write also sees the writes
 // that the writer had read before, and sees them as earlier (Terry et al., 1994).
 // Budget and keys are as in [Causal].
 func WritesFollowReads(h history.History, budget int64) Verdict {
-	return newGraph(h).forbid(writesFollowReads, budget, "rnro", "*nrwro")
+	return aboutSessions(h, newGraph(h).forbid(writesFollowReads, budget, "rnro", "*nrwro"))
+}
+
+// readYourWritesCausally is [ReadYourWrites] for which a value is older only if the other write depends on it.
+func readYourWritesCausally(h history.History, budget int64) Verdict {
+	return aboutSessions(h, newGraph(h).forbid(readYourWritesCausal, budget, "*no"))
+}
+
+// monotonicReadsCausally is the same for [MonotonicReads].
+func monotonicReadsCausally(h history.History, budget int64) Verdict {
+	return aboutSessions(h, newGraph(h).forbid(monotonicReadsCausal, budget, "*nro"))
 }
 
 // forbid looks for the shortest chain that has one of the patterns.

@@ -120,6 +120,12 @@ func (c *causes) obeys(rule string) bool {
 	switch rule {
 	case causal:
 		return !c.uncaused && c.allExplained(&c.order, c.order.has)
+	case sequentialRule:
+		return !c.uncaused && searchAllOrders(c.h, sentBefore) == NoViolation
+	case readYourWritesCausal:
+		return c.allExplained(&c.order, c.session.has)
+	case monotonicReadsCausal:
+		return c.allExplained(&c.order, c.saw)
 	case monotonicWrites:
 		return c.carries(c.session.has)
 	case writesFollowReads:

@@ -39,7 +39,7 @@ func (seen census) add(t *testing.T, h history.History, rules []Rule) {
 	for _, a := range obeyed {
 		for _, b := range violated {
 			seen[[2]string{a, b}]++
-			if a == causal && b != linearizable && c.writesAreOrdered() {
+			if a == causal && b != linearizable && b != sequentialRule && c.writesAreOrdered() {
 				t.Fatalf("causal, with ordered writes, but not %s:\n%v", b, h)
 			}
 		}
@@ -121,8 +121,11 @@ func TestEverySmallSession(t *testing.T) {
 	}
 	// With one key, writes can be seen out of order only by reading backwards.
 	seen.requireOnly(t, map[string][]string{
-		causal:         {monotonicWrites, writesFollowReads},
-		monotonicReads: {monotonicWrites, writesFollowReads},
+		sequentialRule:       append([]string{causal}, textbookSessions...),
+		causal:               textbookSessions,
+		readYourWrites:       {readYourWritesCausal},
+		monotonicReads:       {monotonicWrites, writesFollowReads, monotonicReadsCausal},
+		monotonicReadsCausal: {monotonicWrites, writesFollowReads},
 	})
 }
 
@@ -169,7 +172,13 @@ func twoKeys(seed uint64, n int, gap sim.Time) history.History {
 	return h
 }
 
-var chainRules = []Rule{{causal, "", Causal}, {monotonicWrites, "", MonotonicWrites}, {writesFollowReads, "", WritesFollowReads}}
+var chainRules = []Rule{
+	{causal, "", Causal}, {monotonicWrites, "", MonotonicWrites}, {writesFollowReads, "", WritesFollowReads},
+	{readYourWritesCausal, "", readYourWritesCausally}, {monotonicReadsCausal, "", monotonicReadsCausally},
+}
+
+// textbookSessions are the four session guarantees in the causal order of writes.
+var textbookSessions = []string{readYourWritesCausal, monotonicReadsCausal, monotonicWrites, writesFollowReads}
 
 func TestSessionsOnTwoKeys(t *testing.T) {
 	seen, histories := census{}, uint64(2000)
@@ -180,7 +189,12 @@ func TestSessionsOnTwoKeys(t *testing.T) {
 		seen.add(t, twoKeys(seed, 12, 2), Rules())
 		census{}.add(t, twoKeys(seed, 12, 1), chainRules)
 	}
-	seen.requireOnly(t, map[string][]string{causal: {monotonicWrites, writesFollowReads}})
+	seen.requireOnly(t, map[string][]string{
+		sequentialRule: append([]string{causal}, textbookSessions...),
+		causal:         textbookSessions,
+		readYourWrites: {readYourWritesCausal},
+		monotonicReads: {monotonicReadsCausal},
+	})
 }
 
 func TestChainsAreShortest(t *testing.T) {

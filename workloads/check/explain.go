@@ -13,12 +13,17 @@ func explain(witness []*history.Op) Reason {
 		list, _ := observed(op)
 		for _, value := range list {
 			if first := firstChange(witness, value); op.Precedes(first) {
-				return because("%v #%v found %v before %v #%v began, and nothing else can have put it there",
-					op.Verb, op.ID, value, first.Verb, first.ID)
+				return foundEarly(op, value, first)
 			}
 		}
 	}
 	return because("no order of these %d operations explains their results, even with the other operations of the history", len(witness))
+}
+
+// foundEarly is the reason for an answer that ended before the first change to its value began.
+func foundEarly(op *history.Op, value ask.Value, first *history.Op) Reason {
+	return because("%v #%v found %v before %v #%v began, and nothing else can have put it there",
+		op.Verb, op.ID, value, first.Verb, first.ID)
 }
 
 // firstChange returns the first operation to begin of those that may have put

@@ -81,7 +81,7 @@ func (g *graph) newWrite(c *cluster) *vertex {
 func connectSession(session []*vertex, number int) {
 	for i, v := range session {
 		v.session, v.horizon = number, max(v.horizon, session[max(0, i-1)].horizon)
-		v.later = since(session[i:], max(v.Effective(), v.Invoke+1))
+		v.later = since(session[i:], max(v.Effective(), sessionEnd(v.Op)))
 		if len(v.later) > 0 {
 			v.later[0].horizon = max(v.later[0].horizon, v.value.write.Invoke)
 		}

@@ -48,11 +48,11 @@ func (l level) rule(name, doc string) Rule {
 	}}
 }
 
-// Dependency says that one transaction must come before another.
+// Dependency says that one transaction or operation must come before another.
 type Dependency struct {
 	From, To int64  // places in the witness
-	Kind     string // "ww", "wr", "rw" or "real time"
-	Key      uint64 // on which they meet, unless the kind is real time
+	Kind     string // "ww", "wr", "rw", "session" or "real time"
+	Key      uint64 // on which they meet, unless the kind is session or real time
 	Reason   Reason // in a few words
 }
 

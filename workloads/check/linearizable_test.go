@@ -91,7 +91,7 @@ func TestLeavingOutIsSound(t *testing.T) {
 		h := drawAnything(t, 7, everyKind...)
 		from := rapid.IntRange(0, len(h)-1).Draw(t, "from")
 		to := rapid.IntRange(from+1, len(h)).Draw(t, "to")
-		if part := without(h, from, to); bruteForce(h) == NoViolation && bruteForce(part) != NoViolation {
+		if part := without(h, inRealTime, from, to); bruteForce(h) == NoViolation && bruteForce(part) != NoViolation {
 			t.Fatalf("without %d to %d, what is left of\n%vlooks bad:\n%v", from, to, h, part)
 		}
 	})
@@ -219,7 +219,7 @@ func TestWhatRestsOnAChange(t *testing.T) {
 		h := parse(t, test.history)
 		at := slices.IndexFunc(h, func(op history.Op) bool { return fmt.Sprint(op.ID) == test.without })
 		var left []string
-		for _, op := range without(h, at, at+1) {
+		for _, op := range without(h, inRealTime, at, at+1) {
 			left = append(left, fmt.Sprint(op.ID))
 		}
 		if got := strings.Join(left, " "); got != test.left {
@@ -242,7 +242,7 @@ func TestShrinkLeavesNothingToLeaveOut(t *testing.T) {
 			t.Fatalf("shrank\n%vto\n%vwhich is good", h, small)
 		}
 		for i := range small {
-			part := without(small, i, i+1)
+			part := without(small, inRealTime, i, i+1)
 			speaks := len(fromNowhere(pointers(h))) > 0 || len(fromNowhere(pointers(part))) == 0
 			if speaks && violated(part) {
 				t.Fatalf("%v could go from\n%v", small[i], small)

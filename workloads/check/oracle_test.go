@@ -14,9 +14,20 @@ import (
 // order there is, straight from the definition; it is for histories of a
 // handful of operations on the keys 0 to 2.
 
-func bruteForce(h history.History) Status {
+func bruteForce(h history.History) Status { return searchAllOrders(h, endedBefore) }
+
+// precedence says whether an order must have a before b.
+type precedence func(a, b *history.Op) bool
+
+func endedBefore(a, b *history.Op) bool { return a.Outcome == ask.OK && a.Return < b.Invoke }
+
+func sentBefore(a, b *history.Op) bool {
+	return a.Client == b.Client && a.Outcome == ask.OK && a.Return <= b.Invoke && a.Invoke < b.Invoke
+}
+
+func searchAllOrders(h history.History, before precedence) Status {
 	h = slices.DeleteFunc(slices.Clone(h), func(op history.Op) bool { return op.Outcome == ask.Fail })
-	if someOrderExplains(h, make([]bool, len(h)), lists{}) {
+	if someOrderExplains(h, make([]bool, len(h)), lists{}, before) {
 		return NoViolation
 	}
 	return Violated
@@ -39,7 +50,7 @@ func (l lists) after(op *history.Op) (lists, bool) {
 
 // someOrderExplains places one operation after another; done marks those that
 // have their place.
-func someOrderExplains(h history.History, done []bool, held lists) bool {
+func someOrderExplains(h history.History, done []bool, held lists, before precedence) bool {
 	open := false
 	for i := range h {
 		open = open || !done[i] && h[i].Outcome == ask.OK
@@ -48,12 +59,12 @@ func someOrderExplains(h history.History, done []bool, held lists) bool {
 		return true // what is unknown need not have happened
 	}
 	for i := range h {
-		if done[i] || !mayComeNext(h, done, i) {
+		if done[i] || !mayComeNext(h, done, i, before) {
 			continue
 		}
 		if after, ok := held.after(&h[i]); ok {
 			done[i] = true
-			if someOrderExplains(h, done, after) {
+			if someOrderExplains(h, done, after, before) {
 				return true
 			}
 			done[i] = false
@@ -62,9 +73,9 @@ func someOrderExplains(h history.History, done []bool, held lists) bool {
 	return false
 }
 
-func mayComeNext(h history.History, done []bool, i int) bool {
+func mayComeNext(h history.History, done []bool, i int, before precedence) bool {
 	for j := range h {
-		if !done[j] && h[j].Outcome == ask.OK && h[j].Return < h[i].Invoke {
+		if !done[j] && before(&h[j], &h[i]) {
 			return false
 		}
 	}

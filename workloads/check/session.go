@@ -47,7 +47,7 @@ func checkSessions(h history.History, check string, kind *ask.Verb) Verdict {
 			whole = worse(whole, r.checkSession(session, check, kind))
 		}
 	}
-	return whole
+	return aboutSessions(h, whole)
 }
 
 // noRegister is the verdict on a key whose reads do not name their writes.
@@ -108,7 +108,7 @@ func (r *register) written(op *history.Op) sim.Time { return r.of(op).write.Invo
 func (r *register) backwards(check string, knew, read *history.Op) Verdict {
 	older, newer := r.of(read), r.of(knew).write
 	first := older.first()
-	reason := because("%s although the same client had completed %s before, and %v is older: %s had ended before %s began",
+	reason := because("%s although the same client had completed %s before, and %v is older in real time: %s had ended before %s began",
 		returned(read), name(knew), read.Result, name(first), name(newer))
 	ops := []*history.Op{knew, read, newer}
 	if isBeginning(older.write) {

@@ -19,6 +19,28 @@ import (
 // [Linearizable]. And what is left speaks for itself: some operation that may
 // have put a value there stays as long as one that found it.
 func Shrink(h history.History, violated func(history.History) bool) history.History {
+	return shrink(h, inRealTime, violated)
+}
+
+// timing returns for a history whether time allows an operation to have found the value of a change.
+type timing func(h history.History) (allows func(change, finder *history.Op) bool)
+
+// inRealTime is the timing of linearizability: the change had begun, and was not certainly replaced.
+func inRealTime(h history.History) func(change, finder *history.Op) bool {
+	replaced := replacements(h)
+	return func(change, finder *history.Op) bool {
+		tooLate := change.Verb.Each == nil && replaced[change] < finder.Invoke
+		return !finder.Precedes(change) && !tooLate
+	}
+}
+
+// anyTime is the timing of sequential consistency, under which a read can be arbitrarily stale.
+func anyTime(history.History) func(change, finder *history.Op) bool {
+	return func(_, _ *history.Op) bool { return true }
+}
+
+// shrink is Shrink for a rule with any timing.
+func shrink(h history.History, t timing, violated func(history.History) bool) history.History {
 	h = slices.Clone(h)
 	h.Sort()
 	orphans := len(fromNowhere(pointers(h))) > 0
@@ -26,7 +48,7 @@ func Shrink(h history.History, violated func(history.History) bool) history.Hist
 		return (orphans || len(fromNowhere(pointers(part))) == 0) && violated(part)
 	}
 	for run := len(h) / 2; run > 0; {
-		shorter := leaveOut(h, run, accept)
+		shorter := leaveOut(h, t, run, accept)
 		if run > 1 || len(shorter) == len(h) {
 			run /= 2
 		}
@@ -36,9 +58,9 @@ func Shrink(h history.History, violated func(history.History) bool) history.Hist
 }
 
 // leaveOut tries each run of so many operations once.
-func leaveOut(h history.History, run int, accept func(history.History) bool) history.History {
+func leaveOut(h history.History, t timing, run int, accept func(history.History) bool) history.History {
 	for end := len(h); end > 0; end = min(end-run, len(h)) {
-		if part := without(h, max(0, end-run), end); accept(part) {
+		if part := without(h, t, max(0, end-run), end); accept(part) {
 			h = part
 		}
 	}
@@ -46,8 +68,8 @@ func leaveOut(h history.History, run int, accept func(history.History) bool) his
 }
 
 // without returns h without h[from:to] and without all that rests on it.
-func without(h history.History, from, to int) history.History {
-	found, replaced := findings(h), replacements(h)
+func without(h history.History, t timing, from, to int) history.History {
+	found, allows := findings(h), t(h)
 	gone := make([]bool, len(h))
 	var leave []int // gone, but what rests on them has not been looked at yet
 	for i := from; i < to; i++ {
@@ -60,8 +82,7 @@ func without(h history.History, from, to int) history.History {
 			continue
 		}
 		for _, i := range found.by(change) {
-			tooLate := change.Verb.Each == nil && replaced[change] < h[i].Invoke
-			if !gone[i] && !h[i].Precedes(change) && !tooLate {
+			if !gone[i] && allows(change, &h[i]) {
 				gone[i], leave = true, append(leave, i)
 			}
 		}

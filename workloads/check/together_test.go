@@ -118,7 +118,7 @@ func TestLeavingOutOfSeveralKeysIsSound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		h := drawMany(t, 7, ask.Read, ask.Write, ask.ReadMany, ask.WriteMany, ask.CompareAndSet)
 		at := rapid.IntRange(0, len(h)-1).Draw(t, "at")
-		if part := without(h, at, at+1); bruteForce(h) == NoViolation && bruteForce(part) != NoViolation {
+		if part := without(h, inRealTime, at, at+1); bruteForce(h) == NoViolation && bruteForce(part) != NoViolation {
 			t.Fatalf("without %d, what is left of\n%vlooks bad:\n%v", at, h, part)
 		}
 	})

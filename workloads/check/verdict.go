@@ -45,20 +45,26 @@ type Verdict struct {
 	Steps   int64        // work done, in operations looked at or tried
 
 	HasRemedy bool // if Undecided: Reason says what would decide it
+	// Untested is set with NoViolation if the rule compares the operations of a client with each
+	// other, and no client completed one operation after another.
+	Untested bool
 
 	Anomaly string       // of a rule for transactions: the name with which Reason begins
-	Cycle   []Dependency // and the cycle in the witness, if the anomaly is one
+	Cycle   []Dependency // the cycle in the witness, if that anomaly or a violation of Sequential is one
 }
 
 // String prints the verdict and, below it, the witness in the text form of
 // histories.
 func (v Verdict) String() string {
+	if v.Untested {
+		return v.Check + ": " + v.Status.String() + ", but nothing was tested: no client completed two operations"
+	}
 	if v.Status == NoViolation {
 		return v.Check + ": " + v.Status.String()
 	}
 	var b strings.Builder
 	where := fmt.Sprintf(" on key %d", v.Key)
-	if v.Reason.namesKey() || len(v.Witness) > 0 && v.Witness[0].Transaction != nil {
+	if v.Check == sequentialRule || v.Reason.namesKey() || len(v.Witness) > 0 && v.Witness[0].Transaction != nil {
 		where = ""
 	}
 	fmt.Fprintf(&b, "%s: %v%s: %s", v.Check, v.Status, where, v.Reason)

@@ -1,0 +1,97 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"nines/nodes/ask"
+	"nines/sim"
+	"nines/workloads/history"
+)
+
+// sessionEnd returns the first instant at which the client of an answered operation can begin
+// one that comes after it. That is the instant of the answer, unless the operation took no time.
+func sessionEnd(op *history.Op) sim.Time { return max(op.Return, op.Invoke+1) }
+
+// sessionOrder returns for each operation the places of those that its client completed just
+// before it. All earlier ones follow by transitivity.
+func sessionOrder(ops []*history.Op) [][]int {
+	return predecessors(ops, compareClients, sessionEnd)
+}
+
+// realTimeOrder is sessionOrder for the operations of all clients, as history.Op.Precedes orders them.
+func realTimeOrder(ops []*history.Op) [][]int {
+	oneGroup := func(_, _ *history.Op) int { return 0 }
+	return predecessors(ops, oneGroup, func(op *history.Op) sim.Time { return op.Return + 1 })
+}
+
+// predecessors orders the operations within each group: an answered one comes before all that
+// begin at its end or later.
+func predecessors(ops []*history.Op, compareGroups func(a, b *history.Op) int, end func(*history.Op) sim.Time) [][]int {
+	var answered []int
+	for i, op := range ops {
+		if op.Outcome == ask.OK {
+			answered = append(answered, i)
+		}
+	}
+	slices.SortStableFunc(answered, func(a, b int) int {
+		return cmp.Or(compareGroups(ops[a], ops[b]), cmp.Compare(end(ops[a]), end(ops[b])))
+	})
+	// lastBegun[i] is the operation that began last among answered[:i+1], within the group of answered[i].
+	lastBegun := make([]*history.Op, len(answered))
+	for i, at := range answered {
+		lastBegun[i] = ops[at]
+		if i > 0 && compareGroups(lastBegun[i-1], ops[at]) == 0 && lastBegun[i-1].Invoke > ops[at].Invoke {
+			lastBegun[i] = lastBegun[i-1]
+		}
+	}
+	// endedBefore counts the answered operations of earlier groups, and those that come before op.
+	endedBefore := func(op *history.Op) int {
+		return sort.Search(len(answered), func(i int) bool {
+			other := ops[answered[i]]
+			return cmp.Or(compareGroups(other, op), cmp.Compare(end(other), op.Invoke)) > 0
+		})
+	}
+	before := make([][]int, len(ops))
+	for i, op := range ops {
+		n := endedBefore(op)
+		if n > 0 && compareGroups(lastBegun[n-1], op) == 0 {
+			before[i] = answered[endedBefore(lastBegun[n-1]):n]
+		}
+	}
+	return before
+}
+
+// aboutSessions completes the verdict of a rule that compares the operations of a client.
+func aboutSessions(h history.History, v Verdict) Verdict {
+	v.Untested = v.Status == NoViolation && !hasSession(h)
+	return v
+}
+
+// hasSession reports whether some client completed one operation after another.
+func hasSession(h history.History) bool {
+	type client struct {
+		group  string
+		number uint64
+	}
+	type span struct{ firstEnd, lastInvoke sim.Time }
+	spans := make(map[client]span)
+	for i := range h {
+		op := &h[i]
+		if op.Outcome != ask.OK {
+			continue
+		}
+		who := client{op.Group, op.Client}
+		s, known := spans[who]
+		if !known {
+			s = span{sessionEnd(op), op.Invoke}
+		}
+		s = span{min(s.firstEnd, sessionEnd(op)), max(s.lastInvoke, op.Invoke)}
+		if s.firstEnd <= s.lastInvoke {
+			return true
+		}
+		spans[who] = s
+	}
+	return false
+}
