@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,16 +8,11 @@ import (
 
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/platform/untrusted"
-	"nines/experiments/internal/present"
 	"nines/experiments/recording"
-	"nines/experiments/report"
-	"nines/nodes/ask"
 	"nines/sim"
-	"nines/sim/words"
 	"nines/workloads/check"
 	"nines/workloads/history"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 )
 
@@ -27,10 +21,11 @@ func (a *app) checkCommand() *cobra.Command {
 	for _, r := range append(check.Rules(), check.Isolations()...) {
 		rules = append(rules, r.Name)
 	}
-	rule, steps := rules[0], int64(check.DefaultBudget)
+	rules = append(rules, recording.All)
+	request := recording.Request{Rule: rules[0], Steps: check.DefaultBudget}
 	command := &cobra.Command{
 		Use:   "check FILE...",
-		Short: "Check a recorded history for linearizability or serializability",
+		Short: "Check a recorded history against consistency or isolation levels",
 		Long: `Check a history (a log of client requests and responses) against a consistency
 model. If the model is violated, print a minimal set of operations that shows it.
 The history can come from any store, real or simulated.
@@ -41,8 +36,13 @@ nines trace --json, or witnesses.csv (the counterexamples) from a results folder
 input.
 
 Reads, writes, appends and compare-and-set operations are checked separately for
-each key, unless multi-key operations connect the keys. The models causal,
-monotonic-writes and writes-follow-reads also track each client across keys.
+each key, unless multi-key operations connect the keys. The models
+sequential and causal, and the session guarantees, follow each client.
+read-your-writes and monotonic-reads order the writes of a key by real time. Their
+forms that end in -causal use the textbook's order, in which a causal history passes.
+
+--rule all gives the verdict of every model, from linearizable down to the session
+guarantees. The exit code is that of the worst verdict.
 
 Transactions, such as those of Jepsen's list-append test in EDN or JSON, are
 checked at four isolation levels. The exit code refers to strict-serializable, or
@@ -54,32 +54,34 @@ file cannot be read, and 3 (undecided) if the search reached the limit of --step
 or the checker cannot handle the history. The output gives the reason.`,
 		Example: `  nines check store/latest/history.edn
   nines check --rule read-your-writes run.jsonl
+  nines check --rule all --order exercise.txt
   nines check --rule snapshot-isolation list-append.json`,
 		RunE: func(command *cobra.Command, files []string) error {
-			i := slices.Index(rules, rule)
+			i := slices.Index(rules, request.Rule)
 			switch {
 			case len(files) == 0:
 				return misused("check needs a file with a history\nnines check --help lists the supported formats")
 			case i < 0:
-				return unknown("rule", rule, rules)
+				return unknown("rule", request.Rule, rules)
 			}
 			if !command.Flags().Changed("rule") {
-				return a.judge(files, "", steps)
+				request.Rule = ""
 			}
-			return a.judge(files, rule, steps)
+			return a.judge(files, request)
 		},
 	}
 	flags := command.Flags()
-	flags.Var(nameFlag(&rule), "rule", "the consistency model to check: "+strings.Join(rules, ", "))
-	flags.Int64Var(&steps, "steps", steps, "limit the search to `N` steps per key")
+	flags.Var(nameFlag(&request.Rule), "rule", "the consistency model to check: "+strings.Join(rules, ", "))
+	flags.Int64Var(&request.Steps, "steps", request.Steps, "limit the search to `N` steps per key")
+	flags.BoolVar(&request.Order, "order", false, "if a small history is linearizable or sequential, print an order of its operations that proves it")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	return command
 }
 
 // judge tells the verdict on each history; the worst one makes the exit code. Without
 // the name of a rule, each history is held to the strictest one for it.
-func (a *app) judge(files []string, ruleName string, steps int64) error {
-	all, err := a.judgeEach(files, ruleName, steps)
+func (a *app) judge(files []string, request recording.Request) error {
+	all, err := a.judgeEach(files, request)
 	interrupted := errors.Is(err, sim.ErrInterrupted)
 	if err != nil && (!interrupted || !a.json || len(all) == 0) {
 		return err
@@ -99,7 +101,7 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 }
 
 // judgeEach prints each verdict as soon as it is known. After an error it returns those so far.
-func (a *app) judgeEach(files []string, ruleName string, steps int64) ([]recording.Judgement, error) {
+func (a *app) judgeEach(files []string, request recording.Request) ([]recording.Judgement, error) {
 	all := []recording.Judgement{}
 	for _, name := range files {
 		if isShardFolder(name) {
@@ -111,7 +113,7 @@ func (a *app) judgeEach(files []string, ruleName string, steps int64) ([]recordi
 		}
 		before := len(all)
 		for i := range histories {
-			rule, err := recording.RuleFor(&histories[i], ruleName)
+			_, err := recording.RuleFor(&histories[i], request.Rule)
 			if err != nil && i == len(histories)-1 && len(all) == before {
 				return all, misused("%s: %w", name, err)
 			} else if err != nil { // a run may have systems of both sorts
@@ -122,7 +124,7 @@ func (a *app) judgeEach(files []string, ruleName string, steps int64) ([]recordi
 				a.say("%s: %s", untrusted.Path(name), remark)
 			}
 			j, err := parallel.Unless(a.interrupt.poll, func() (recording.Judgement, error) {
-				return recording.Judge(untrusted.Path(name), &histories[i], rule, steps), nil
+				return request.Judge(untrusted.Path(name), &histories[i])
 			})
 			if err != nil || a.interrupt.poll() {
 				return all, fmt.Errorf("%w before the verdict on %s", sim.ErrInterrupted, untrusted.Path(name))
@@ -144,64 +146,4 @@ func (a *app) histories(name string) ([]history.Import, error) {
 		return recording.Read(a.in)
 	}
 	return recording.Open(name)
-}
-
-// tellJudgement prints a verdict and the operations that show it.
-func (a *app) tellJudgement(j *recording.Judgement) error {
-	p := newPage(a.out)
-	if j.Levels != nil {
-		tellIsolation(p, j)
-		return p.Print()
-	}
-	switch j.Status {
-	case check.NoViolation:
-		p.Line("%s %s is %s: %s", p.Style.Mark(report.Good), j.Name, j.Rule, words.Count(j.Operations, "operation"))
-	case check.Undecided:
-		p.Line("%s %s is undecided:", p.Style.Mark(report.Doubtful), j.Name)
-		p.Paragraphs(j.Reason)
-	case check.Violated:
-		p.Line("%s %s is not %s:", p.Style.Mark(report.Bad), j.Name, j.Rule)
-		p.Paragraphs(j.Reason)
-		var rows []table.Row
-		for _, t := range j.Witness {
-			rows = append(rows, table.Row{fmt.Sprintf("  %d", t.Operation), t.Who, t.When, t.What})
-		}
-		p.Table(nil, rows)
-	}
-	return p.Print()
-}
-
-// tellIsolation prints the verdict at each level, and the transactions that break the rule.
-func tellIsolation(p *present.Page, j *recording.Judgement) {
-	mark := func(s check.Status) string {
-		return p.Style.Mark([...]report.Mark{check.NoViolation: report.Good, check.Undecided: report.Doubtful, check.Violated: report.Bad}[s])
-	}
-	is := [...]string{check.NoViolation: "is " + j.Rule, check.Undecided: "is undecided", check.Violated: "is not " + j.Rule}[j.Status]
-	p.Line("%s %s %s: %s", mark(j.Status), j.Name, is, words.Count(j.Operations, "transaction"))
-	var levels, arrows, witness []table.Row
-	for _, l := range j.Levels {
-		levels = append(levels, table.Row{"  " + mark(l.Status) + " " + l.Rule, cmp.Or(l.Anomaly, l.Status.String())})
-	}
-	for _, d := range j.Cycle {
-		arrows = append(arrows, table.Row{fmt.Sprintf("  T%v -%s-> T%v", ask.ID(d.From), d.Kind, ask.ID(d.To)), d.Why})
-	}
-	for _, t := range j.Witness {
-		witness = append(witness, table.Row{fmt.Sprintf("  T%v", ask.ID(t.Operation)), t.Who, t.When, t.What})
-	}
-	p.Table(nil, levels)
-	p.Line("")
-	if arrows != nil {
-		p.Paragraphs(j.Anomaly + ":")
-		p.Table(nil, arrows)
-	} else if j.Reason != "" {
-		p.Paragraphs(j.Reason)
-	}
-	if witness != nil {
-		p.Line("")
-		p.Table(nil, witness)
-	}
-	if j.Reason != "" {
-		p.Line("")
-	}
-	p.Paragraphs(j.Rule + ": " + j.LookedFor)
 }
