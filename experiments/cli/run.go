@@ -77,7 +77,7 @@ func (r *running) resultFlags(command *cobra.Command, work string) {
 	flags.VarP(folderFlag(&r.into), "out", "o", "save the results in this folder, which must be empty or new")
 	flags.BoolVar(&r.resume, "resume", false, "resume an interrupted "+work+" in the folder given by -o")
 	r.declareJUnit(flags, &r.junit, "the expectations")
-	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, or a fault never occurred; exit with code 3 if a yearly or computed configuration has no estimate")
+	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, a fault never occurred, or a check tested nothing; exit with code 3 if a yearly or computed configuration has no estimate")
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress and no remarks on standard error, only warnings")
 	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print all measures, verdicts and details")

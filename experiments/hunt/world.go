@@ -13,6 +13,7 @@ import (
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/scenarios/faultkind"
 	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -59,6 +60,9 @@ func runAndJudge(s *experiments.Scenario, seed uint64, stop func() bool, promise
 		shown := judge.Examine(x, q)
 		if shown.Broken > 0 && slices.Contains(promised, x.Text) && contract.IsLoss(x.Expression) && w.overwhelmed(x.Expression.Args["system"]) {
 			shown = judge.Evidence{Inapplicable: 1}
+		}
+		if q.Obstacle == fates.NoSession {
+			shown, q.Reason = judge.Evidence{Unknown: 1}, "no client completed two operations"
 		}
 		w.reasons = append(w.reasons, q.Reason)
 		if w.judged = append(w.judged, shown.Never() != judge.Undecided); shown.Broken > 0 {

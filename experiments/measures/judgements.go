@@ -94,6 +94,9 @@ func quantityOf(v *check.Verdict) experiments.Quantity {
 	if v.HasRemedy {
 		q.Obstacle = fates.OwnRemedy
 	}
+	if v.Untested {
+		q.Obstacle = fates.NoSession
+	}
 	return q
 }
 
@@ -169,7 +172,7 @@ func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 	}
 	for _, l := range s.Loads {
 		if p := judged(s, of); p != nil && !rule.JudgesDeletes() && slices.Contains(s.Joined(p.Name), s.Store(l.Calls)) && deletes(l) {
-			return fmt.Errorf("workload %q deletes keys, and a read that finds nothing does not show which delete it saw: use linearizable or read-your-writes", l.Name)
+			return fmt.Errorf("workload %q deletes keys, and a read that finds nothing does not show which delete it saw: use linearizable, sequential or read-your-writes", l.Name)
 		}
 	}
 	if p := s.System(of); p != nil {

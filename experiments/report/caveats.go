@@ -22,7 +22,7 @@ func Caveats(r *run.Result) caveat.List {
 		return slices.Concat(run.Caveats(r.Of(i)...), judge.FixedInputs(s), judge.Unmodelled(s))
 	})
 	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
-	return slices.Concat(all, withheld(r), unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
+	return slices.Concat(all, withheld(r), unfulfilled(r), sessionless(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
 }
 
 // acrossVariants joins the caveats of each variant or point.
@@ -134,6 +134,29 @@ func couldBeShock(f *experiments.Fault) bool {
 // mayBeRare tells whether a fault can be absent from a run because the run is short or lucky.
 func mayBeRare(f *experiments.Fault) bool {
 	return f == nil || f.Life != nil || f.Every != nil || f.Follows != ""
+}
+
+// sessionless names the checks that have tested nothing, of the first variant that has any.
+func sessionless(r *run.Result) caveat.List {
+	of := func(v run.Variant) (checks []string) {
+		for _, m := range v.Metrics {
+			if m.Sessionless() {
+				checks = append(checks, m.Expression.Text)
+			}
+		}
+		return checks
+	}
+	for i, v := range r.Variants {
+		checks, where := of(v), ""
+		if checks == nil {
+			continue
+		}
+		if slices.ContainsFunc(r.Variants, func(other run.Variant) bool { return of(other) == nil }) {
+			where = with(r, &r.Variants[i])
+		}
+		return caveat.Of(caveat.NoSession, checks, where)
+	}
+	return nil
 }
 
 // readOnly names the first load whose reads have hidden an outage of its writes.

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/contract"
+	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 )
 
@@ -20,7 +21,7 @@ const gapsFile = "gaps.csv"
 // The sorts of gaps.
 const (
 	gapUnknown  = "unknown"   // of a measure; the detail is the reason
-	gapObstacle = "obstacle"  // of a measure, after its gapUnknown; the detail is the code
+	gapObstacle = "obstacle"  // of a measure, after its gapUnknown if it has one; the detail is the code
 	gapWaiting  = "waiting"   // of a measure; the detail is the number of cases
 	gapUnstruck = "unstruck"  // of a fault
 	gapReadOnly = "read-only" // of a load
@@ -39,6 +40,8 @@ func (c *columns) gaps(r run.Run) (rows [][]string) {
 			if q.Obstacle != "" || obstacleFromText(q) != "" { // an empty code keeps readers from guessing one
 				rows = append(rows, append(c.who(r), gapObstacle, text, string(q.Obstacle)))
 			}
+		} else if q.Obstacle == fates.NoSession {
+			rows = append(rows, append(c.who(r), gapObstacle, text, string(q.Obstacle)))
 		}
 		if q.Open > 0 {
 			rows = append(rows, append(c.who(r), gapWaiting, text, strconv.FormatInt(q.Open, 10)))

@@ -24,6 +24,9 @@ func (m *Metric) gaps(q experiments.Quantity) {
 			m.reason, m.obstacle = q.Reason, q.Obstacle
 		}
 	}
+	if q.Obstacle == fates.NoSession {
+		m.sessionless++
+	}
 	if m.made++; q.Defined() {
 		m.Open, m.cases = m.Open+q.Open, m.cases+float64(q.Den)
 	}
@@ -37,6 +40,13 @@ func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 || m.Computed }
 
 // Untested tells whether the value is unknown in some runs because nearly all work was declined.
 func (m Metric) Untested() bool { return m.obstacle == fates.AllDeclined }
+
+// Sessionless tells whether a check that compares the operations of a client has tested nothing,
+// because in no run a client completed two.
+func (m Metric) Sessionless() bool { return m.sessionless > 0 && m.sessionless == m.Runs }
+
+// sessionlessAdvice is why an expectation on a Sessionless metric is undecided.
+const sessionlessAdvice = "No client completed two operations. In a script, give the steps of one client the same user."
 
 // Bounds returns the interval of a number, widened by all that the waiting work and the runs with
 // an unknown value can come to. Such a run weighs as much as an average one.
@@ -125,6 +135,8 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 		return "No request both began and reached its deadline in that period. Use a longer period or a shorter deadline."
 	case m.Runs == 0:
 		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name
+	case m.Sessionless():
+		return sessionlessAdvice
 	case x.Not:
 		return "More --replications or nines hunt may find a violation."
 	case m.Computed:
@@ -182,7 +194,7 @@ func (v *Variant) TooFew(x Expectation) (n int64, few bool) {
 }
 
 // Strictly leaves those met expectations undecided that say little beyond the runs that were made:
-// there are too few cases for their nines, or a fault has never struck.
+// there are too few cases for their nines, a fault has never struck, or a check has tested nothing.
 func (r *Result) Strictly() {
 	r.Strict = true
 	for i := range r.Variants {
@@ -197,6 +209,8 @@ func (v *Variant) strictly(x Expectation) Expectation {
 	case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
 	case len(v.Unstruck) > 0:
 		x.Status, x.Why = Undecided, "A fault never occurred. Longer runs or nines year may decide it."
+	case v.Metrics[x.Metric].Sessionless():
+		x.Status, x.Why = Undecided, sessionlessAdvice
 	case few:
 		x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
 	}

@@ -47,7 +47,8 @@ type Metric struct {
 	cases      float64 // the sum of the denominators
 	reason     string  // why a run is unknown, if one says so
 
-	obstacle experiments.Obstacle // of that run
+	obstacle    experiments.Obstacle // of that run
+	sessionless int64                // runs in which a check holds only because no client completed two operations
 }
 
 // Status is what the runs say of an expectation.

@@ -64,6 +64,11 @@ var major = []entry{
 		text: "Each trial begins with a full stock, but the stock of {names} may cover only {1} of a year's demand.",
 	},
 	{
+		code: NoSession, direction: Optimistic,
+		text:   "The {check|checks} {few} tested nothing{1}, because no client completed two operations.",
+		remedy: "In a script, give the steps of one client the same user.",
+	},
+	{
 		code: Unstruck, direction: Optimistic,
 		text:   "The {fault|faults} {few-names} never occurred{1}.",
 		remedy: "{2}",

@@ -21,6 +21,7 @@ const (
 	OptionalOverload  Code = "optional-overload"
 	Unfinished        Code = "unfinished-run"
 	ScarceStock       Code = "scarce-stock"
+	NoSession         Code = "no-session"
 	Unstruck          Code = "fault-never-struck"
 	TooFewRequests    Code = "too-few-requests"
 	UnknownInRuns     Code = "unknown-in-some-runs"
