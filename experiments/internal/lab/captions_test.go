@@ -42,7 +42,7 @@ var captionChecks = map[string]func(*tourist){
 		v.at(4).says("old value %s.", v.followed(rightPane).Value)
 	},
 	"cap-year": func(v *tourist) {
-		y, err := AddUpYear(v.source, registry, func(Progress) {})
+		y, err := AddUpYear(v.source, registry, func(YearInterim) {})
 		if err != nil {
 			v.Fatal(err)
 		}

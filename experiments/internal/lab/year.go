@@ -33,6 +33,12 @@ type YearVariant struct {
 	Stale  *Harm  `json:"stale"`  // of their answered reads; nil unless the scenario measures stale reads
 }
 
+// YearInterim is what is known before all trials are made. A variant that is not measured yet has only its name.
+type YearInterim struct {
+	Progress
+	Year Year `json:"year"`
+}
+
 // Harm is the share of the requests that go wrong in some way.
 type Harm struct {
 	Healthy float64   `json:"healthy"`
@@ -58,14 +64,14 @@ const (
 )
 
 // AddUpYear measures the harm of a scenario's fault, and adds it up over a year.
-func AddUpYear(source Source, reg *experiments.Registry, tell func(Progress)) (Year, error) {
+func AddUpYear(source Source, reg *experiments.Registry, tell func(YearInterim)) (Year, error) {
 	file, err := source.runnable(reg)
 	if err != nil {
 		return Year{}, err
 	}
 	shown := source.shown(file)
 	y := Year{Schedules: schedules(file, shown[0])}
-	for i, variant := range shown {
+	for _, variant := range shown {
 		sharesSchedules := y.Schedules != nil && slices.Equal(schedules(file, variant), y.Schedules)
 		if !sharesSchedules || !isSimple(variant) {
 			return Year{}, errNoSchedule
@@ -73,12 +79,18 @@ func AddUpYear(source Source, reg *experiments.Registry, tell func(Progress)) (Y
 		if !usersLearnInAStep(variant) {
 			return Year{}, errTooShort
 		}
-		progress := func(done int64) { tell(Progress{int64(i)*trials + done, int64(len(shown)) * trials}) }
+		y.Fault, y.Variants = variant.Faults[0].Name, append(y.Variants, YearVariant{Name: variant.Name})
+	}
+	for i, variant := range shown {
+		progress := func(done int64) {
+			known := Year{y.Fault, y.Schedules, slices.Clone(y.Variants)}
+			tell(YearInterim{Progress{int64(i)*trials + done, int64(len(shown)) * trials}, known})
+		}
 		v, err := y.measure(trialOf(*variant, reg), file.Study.Seed, progress)
 		if err != nil {
 			return Year{}, err
 		}
-		y.Fault, y.Variants = variant.Faults[0].Name, append(y.Variants, v)
+		y.Variants[i] = v
 	}
 	return y, nil
 }

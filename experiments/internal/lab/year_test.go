@@ -3,6 +3,7 @@ package lab
 import (
 	"errors"
 	"math"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ func TestTheYearAgreesWithTheSweep(t *testing.T) {
 	tier.Middle(t)
 	raw, _ := registry.Open(experiments.Lessons, "cap-year")
 	source := Source{Name: "cap-year", Text: string(raw)}
-	y, err := AddUpYear(source, registry, func(Progress) {})
+	y, err := AddUpYear(source, registry, func(YearInterim) {})
 	if err != nil || len(y.Schedules) != 4 || len(y.Variants) != 2 {
 		t.Fatal(y, err)
 	}
@@ -56,12 +57,29 @@ measure: {to: 25s}
 `
 
 func TestAnHourADayCostsOneRequestIn24(t *testing.T) {
-	y, err := AddUpYear(Source{Name: "test", Text: dailyOutage}, registry, func(Progress) {})
+	y, err := AddUpYear(Source{Name: "test", Text: dailyOutage}, registry, func(YearInterim) {})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if v := y.Variants[0]; v.Stale != nil || math.Abs(v.Failed.Yearly[0]*24-1) > 0.1 {
 		t.Errorf("failed: %+v, stale: %+v", v.Failed, v.Stale)
+	}
+}
+
+func TestAYearTellsWhatItKnowsSoFar(t *testing.T) {
+	var told []YearInterim
+	source := Source{Name: "test", Text: strings.TrimSpace(dailyOutage) + "\nstudy: {variants: {first: {}, second: {}}}"}
+	y, err := AddUpYear(source, registry, func(known YearInterim) { told = append(told, known) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := Year{y.Fault, y.Schedules, []YearVariant{{Name: "first"}, {Name: "second"}}}
+	if !reflect.DeepEqual(told[0].Year, want) {
+		t.Errorf("it begins with %+v", told[0])
+	}
+	want.Variants[0] = y.Variants[0]
+	if last := told[len(told)-1]; !reflect.DeepEqual(last.Year, want) {
+		t.Errorf("it ends with %+v", last)
 	}
 }
 
@@ -87,7 +105,7 @@ func TestAYearThatArithmeticCannotGiveIsRefused(t *testing.T) {
 		"failover":           {[]string{"service, machines: 1", "etcd, replicas: 3", "crash: web", "crash: web.leader"}, errUnsteady},
 	} {
 		text := strings.NewReplacer(c.changes...).Replace(dailyOutage)
-		if y, err := AddUpYear(Source{Name: "test", Text: text}, registry, func(Progress) {}); !errors.Is(err, c.want) {
+		if y, err := AddUpYear(Source{Name: "test", Text: text}, registry, func(YearInterim) {}); !errors.Is(err, c.want) {
 			t.Errorf("%s: %s, %v", name, report.Encode(y), err)
 		}
 		if said := Translated(c.want.Error()); said.Chinese == said.English {
@@ -113,7 +131,7 @@ func TestHarmThatOutlastsItsFaultIsNotProportional(t *testing.T) {
 func BenchmarkAddUpYear(b *testing.B) {
 	raw, _ := registry.Open(experiments.Lessons, "cap-year")
 	for b.Loop() {
-		if _, err := AddUpYear(Source{Name: "cap-year", Text: string(raw)}, registry, func(Progress) {}); err != nil {
+		if _, err := AddUpYear(Source{Name: "cap-year", Text: string(raw)}, registry, func(YearInterim) {}); err != nil {
 			b.Fatal(err)
 		}
 	}

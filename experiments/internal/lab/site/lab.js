@@ -280,7 +280,7 @@ function render() {
   showChallenge(state.outline?.challenge ?? null, runs.mark, runs.judge.busy, isLesson(state.opened));
   editor.render(state);
   controls.render(state.outline);
-  year.render(state.outline, { name: state.name, text: state.running ?? "", shown: state.shown });
+  year.render(state.outline, { name: state.name, text: state.running ?? "", shown: state.shown }, Boolean(runs.overview.whole));
   runs.show(exporter.busy || player.behind, editor.text === state.running && !state.textError);
   player.render();
   byId("stage").hidden = !state.outline;

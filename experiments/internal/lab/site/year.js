@@ -2,7 +2,7 @@
 import { byId, element, fill } from "./dom.js";
 import { Engine, Stopped } from "./engine.js";
 import { label } from "./labels.js";
-import { asLocalized, say, span } from "./texts.js";
+import { asLocalized, percent, say, span } from "./texts.js";
 /** @import { LocalizedError } from "./texts.js" */
 /** @import { Harm, Outline, Source, Year, YearVariant } from "./protocol.js" */
 
@@ -25,31 +25,35 @@ export class YearCard {
     byId("stage").addEventListener("point", (event) => {
       const names = /** @type {CustomEvent<string[]>} */ (event).detail;
       byId("year").hidden = !names.includes("year");
-      if (names.length > 0) this.#compute(); // from an earlier stop on, so that nobody waits
+      if (names.length > 0) this.#compute();
     });
   }
 
-  /** @param {Outline | null} outline @param {Source} source that is running */
-  render(outline, source) {
+  /**
+   * render begins the work as soon as the runs on screen leave time for it, so that nobody waits at the stop.
+   * @param {Outline | null} outline @param {Source} source that is running @param {boolean} surveyed
+   */
+  render(outline, source, surveyed) {
     const wanted = outline?.tour?.some(({ point }) => point?.includes("year")) ? source : null;
     if (JSON.stringify(wanted) !== JSON.stringify(this.#source)) {
       this.engine.stop();
       [this.#source, this.#asked, this.#done] = [wanted, false, 0];
       this.#year = this.#error = null;
     }
-    if (!byId("year").hidden) this.#compute();
+    const isAsShipped = outline?.changed === false && String(outline.shown) === String(outline.usual); // or the tour may never be taken
+    if (!byId("year").hidden || (surveyed && isAsShipped)) this.#compute();
     this.#draw();
   }
 
   async #compute() {
     if (this.#asked || !this.#source) return;
     this.#asked = true;
-    this.#draw();
     try {
-      this.#year = await this.engine.alone("year", this.#source, ({ done, total }) => {
-        this.#done = done / total;
+      this.#year = await this.engine.alone("year", this.#source, ({ done, total, year }) => {
+        [this.#done, this.#year] = [done / total, year];
         this.#draw();
       });
+      this.#done = 1;
     } catch (error) {
       if (error instanceof Stopped) return;
       this.#error = asLocalized(error);
@@ -59,10 +63,10 @@ export class YearCard {
 
   #draw() {
     const [year, error] = [this.#year, this.#error?.words()];
-    fill(byId("year"), [year, error, this.#asked, this.#done], () => {
-      if (year) return [element("h2", say("yearTitle")), tables(year), element("p", say("yearMethod"))];
+    fill(byId("year"), [year, error, this.#done], () => {
       if (error) return [element("p.trouble", error)];
-      return [this.#asked && element("label.hint", say("computing"), " ", Object.assign(element("progress"), { value: this.#done }))];
+      const progress = this.#done < 1 && element("label.hint", say("catchingUp", percent(this.#done)), " ", Object.assign(element("progress"), { value: this.#done }));
+      return [element("h2", say("yearTitle"), " ", progress), year && tables(year), element("p", say("yearMethod"))];
     });
   }
 }
@@ -72,11 +76,14 @@ export class YearCard {
  * @param {Year} year
  */
 function tables(year) {
-  const most = Math.max(...year.variants.flatMap(({ failed, stale }) => [...failed.yearly, ...(stale?.yearly ?? [])]));
+  const most = Math.max(...year.variants.flatMap(({ failed, stale }) => [...(failed?.yearly ?? []), ...(stale?.yearly ?? [])]));
   return element("div.years", ...year.variants.map((variant) => table(year, variant, most || 1)));
 }
 
-/** @param {Year} year @param {YearVariant} variant @param {number} most the share that fills a bar */
+/**
+ * table has only its headings while the variant is being measured.
+ * @param {Year} year @param {YearVariant} variant @param {number} most the share that fills a bar
+ */
 function table({ fault, schedules }, { name, failed, stale }, most) {
   /** @param {"failed" | "outdated"} sort @param {number} share @param {string} words */
   const cell = (sort, share, words) => {
@@ -88,13 +95,13 @@ function table({ fault, schedules }, { name, failed, stale }, most) {
   const heads = [label("faults", fault), say("yearAvailability"), say("yearDowntime"), stale && say("yearStale")];
   const rows = schedules.map((schedule, i) => element("tr",
     Object.assign(element("th", say("yearSchedule", duration(schedule.for), duration(schedule.every, true))), { scope: "row" }),
-    element("td", availability(failed.yearly[i])),
-    cell("failed", failed.yearly[i], duration(failed.yearly[i] * wholeYear)),
+    element("td", failed ? availability(failed.yearly[i]) : "…"),
+    failed ? cell("failed", failed.yearly[i], duration(failed.yearly[i] * wholeYear)) : element("td", "…"),
     stale && cell("outdated", stale.yearly[i], rough(stale.yearly[i])),
   ));
   return element("div",
     element("table", element("caption", label("variants", name)), element("thead", element("tr", ...heads.map((words) => words && element("th", words)))), element("tbody", ...rows)),
-    isSeen(failed) && element("p", say("yearFailing", rough(failed.during), rough(failed.healthy))),
+    failed && isSeen(failed) && element("p", say("yearFailing", rough(failed.during), rough(failed.healthy))),
     stale && isSeen(stale) && element("p", say("yearOutdated", rough(stale.during), rough(stale.healthy))),
   );
 }
