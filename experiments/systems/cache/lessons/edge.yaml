@@ -93,8 +93,10 @@ tour:
 challenge:
   task: >-
     Keep Asia served through the partition: serve 80% of its reads, with a median
-    latency of 10 ms or less. Before the partition, at most 4% may be stale. The time
-    to live must stay as it is.
+    latency of 10 ms or less. Before the partition, at most 4% may be stale. The time to
+    live must stay as it is. You may set the delay of a purge, and how long the cache
+    serves an expired value after an error or during a refresh. Each is a time, such as
+    2s.
   variant: ttl
   may: [systems.cdn.purge, systems.cdn.stale-if-error, systems.cdn.stale-while-revalidate]
   replications: 6

@@ -124,9 +124,9 @@ tour:
      say: "One more machine reboots, and blocks that lack 5 fragments are unreadable (×). Over a year, RS(10,4) on so few racks is worse than three replicas. With a rack for each fragment, it is far better."}
 challenge:
   task: >-
-    The fleet has only 4 racks. Choose a code that takes at most twice the size of
-    the data, and keeps a block unreadable for less than 3e-10 of the time. Under
-    "systems", give the file system a setting such as erasure: {data: 6, parity: 3}.
+    The fleet has only 4 racks. Choose a code that takes at most twice the size of the
+    data, and keeps a block unreadable for less than 3e-10 of the time. Give it a number
+    of data fragments and of parity fragments, such as 6 and 3.
   may: [systems.fs.erasure.data, systems.fs.erasure.parity]
   trials:
     four-racks: {sites.rack: {racks: 4, machines: 10}}

@@ -99,10 +99,10 @@ tour:
      say: "With replicas on two racks, nothing is lost. Where the replicas are placed matters as much as how many there are."}
 challenge:
   task: >-
-    A rack fails, and a second one eight minutes later. Lose no block. In another
-    trial a machine restarts, which takes 90 s, and the NameNode must not declare it
-    dead. It does so after 2 × recheck + 30 s of silence. Under "systems", change the
-    file system's setting "recheck", which is now 5m.
+    A rack fails, and a second one eight minutes later. Lose no block. In a second trial
+    a machine restarts, which takes 90 s, and the NameNode must not declare it dead. It
+    does so after a silence of twice the recheck interval plus 30 s. Change that
+    interval.
   variant: two-racks
   may:
     systems.fs.recheck: {from: 1s, to: 1h}

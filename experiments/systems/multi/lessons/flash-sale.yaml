@@ -87,10 +87,10 @@ tour:
 challenge:
   task: >-
     In a shorter rush, 120 buyers come in Europe, 80 in America and 40 in Asia. Turn
-    away at most 15 of them on average. In the full rush, oversell nothing, and
-    respond to every region within 5 ms. With escrow: true, each primary gets an equal
-    share of the stock. The shop may have six primaries, and replicas: {eu: 1, us: 1,
-    ap: 1} says where they are.
+    away at most 15 of them on average. In a second trial, the full rush, oversell
+    nothing, and respond to every region within 5 ms. If escrow is true, each primary
+    gets an equal share of the stock. The shop may have six primaries. Choose how many
+    replicas each region has, as in {eu: 1, us: 1, ap: 1}.
   variant: shared
   may: [systems.shop.escrow, systems.shop.replicas]
   machines: 9

@@ -141,9 +141,9 @@ tour:
 challenge:
   task: >-
     Behind the load balancer, serve 80% of the requests in the ten seconds after the
-    crash. In a second trial nothing crashes, but the primary often freezes for
-    150 ms, and 95% must be served. Tune the health checks under "systems", as in
-    route: {kind: balancer, interval: 2s, timeout: 1s, threshold: 3}.
+    crash. In a second trial nothing crashes, but the primary often freezes for 150 ms,
+    and 95% must be served. Tune the interval, the timeout and the threshold of the
+    health checks.
   variant: balancer
   may:
     systems.store.route.interval: {from: 500ms, to: 10s}

@@ -107,10 +107,9 @@ tour:
      say: "Now the primary has really crashed, and the standby is right. At first, this silence looked just like a lost heartbeat."}
 challenge:
   task: >-
-    The standby suspects a live primary too often. Make the mean time between its
-    false suspicions an hour or more. It must still notice a real crash within two
-    seconds, in the median. Change the detector of the store under "systems": its
-    timeout, and its kind if you like.
+    The standby suspects a live primary too often. Make the mean time between its false
+    suspicions an hour or more. It must still notice a real crash within two seconds, in
+    the median. Change the timeout of the failure detector, and its kind if you like.
   variant: fixed
   may:
     systems.store.detector.timeout: {from: 1s, to: 10s}

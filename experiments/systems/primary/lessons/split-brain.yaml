@@ -120,10 +120,10 @@ tour:
 challenge:
   task: >-
     The store is safe, but its failover is slow. Serve 85% of the requests at site B
-    ("right") during the partition, and keep the store linearizable. In a second trial
-    the partition lasts for one second only. That must cause no failover, and site A
-    ("left") must have 95% of its requests served. Under "systems", change
-    "heartbeat", "lease" and the detector's "timeout".
+    during the partition, and keep the store linearizable. In a second trial the
+    partition lasts for one second only. That must cause no failover, so the only
+    promotion is that of the first primary. Site A must then have 95% of its requests
+    served. Change the heartbeat interval, the detector timeout and the lease.
   variant: safe
   may:
     systems.store.heartbeat: {from: 100ms, to: 10s}

@@ -76,8 +76,8 @@ tour:
 challenge:
   task: >-
     The choice can be made for each kind of request. Users at E must always be served,
-    and never with stale data. Users at W accept stale data, but all their reads must
-    be served. Give the workloads a read-level or a write-level: one, quorum or all.
+    and never with stale data. Users at W accept stale data, but all their reads must be
+    served. Choose the consistency levels of the reads and the writes at each site.
   variant: quorum
   may:
     load.east.read-level: [one, quorum, all]

@@ -95,9 +95,9 @@ tour:
      say: "Either some reads are stale, or writes are slower. Even without a partition, consistency costs latency."}
 challenge:
   task: >-
-    Now writes must be fast: 5 ms at most, on average. Reads may be slow, but none may
-    be stale. Set the store's "read" and "write", the numbers of replicas that each
-    waits for.
+    Now writes must take at most 5 ms on average. Reads may be slow, but none may
+    be stale. Choose the read quorum and the write quorum: how many of the three
+    replicas a request waits for.
   may:
     systems.store.read: any
     systems.store.write: any

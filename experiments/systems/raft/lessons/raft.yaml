@@ -85,10 +85,10 @@ tour:
      say: "The partition is over, and the entries of term 2 have overwritten the uncommitted ones. No client was told that those were done."}
 challenge:
   task: >-
-    A partition of half a second must cause no election. In one of three seconds, site
-    B must elect one new leader, and at most 60 writes may be overwritten. Under
-    "systems", change the store's "check-quorum", and add its election timeout, which
-    is now election: "uniform(150ms, 300ms)".
+    In a partition of three seconds, site B must elect one new leader, and at most 60
+    writes may be overwritten. In a second trial the partition lasts half a second, and
+    must cause no election. The goals also count the election of the first leader.
+    Change the range of the election timeout, and set the quorum check to true or false.
   variant: basic
   may: [systems.store.election, systems.store.check-quorum]
   trials:

@@ -160,10 +160,9 @@ tour:
      say: "The array rebuilds the failed disk on the spare, stripe by stripe, and is about half done. If a second disk failed now, RAID 5 would lose data, and RAID 6 would not."}
 challenge:
   task: >-
-    In an array of smaller disks, two fail at once, and a third fails 1.7 seconds
-    later. There is one spare. Lose no data, and keep at least 60% of the space for
-    data. Under "systems", change the array's "level", and "rebuild", which is the
-    share of the time that a rebuild may use.
+    In an array of smaller disks, two fail at once, and a third fails 1.7 seconds later.
+    There is one spare. Lose no data, and keep at least 60% of the space for data.
+    Choose the RAID level, and the share of the time that a rebuild may use.
   variant: raid-5
   may:
     systems.array.level: [0, 1, 3, 4, 5, 6, 10]

@@ -153,13 +153,11 @@ tour:
      say: "For as long as the partition lasts, site A gets either errors or many stale reads. Every store must choose: this is the CAP theorem."}
 challenge:
   task: >-
-    Site A has become the important one. Serve its clients ("left") all through the
-    partition, and keep the store linearizable. Site B will then lose service instead.
-    Use five machines or fewer. In a second trial there is no partition, but two
-    machines crash, and the roaming clients must still be served. Leave "sites" as it
-    is, and add the key "replicas" to the store under "systems". For example,
-    replicas: {A: 1, B: 2} says where its machines are. Each site must keep at least
-    one.
+    Site A has become the important one. Serve its clients all through the partition,
+    and keep the store linearizable. Site B will then lose service instead. In a second
+    trial there is no partition, but two machines crash, and the users anywhere must
+    still be served. Choose how many replicas each site has, as in {A: 1, B: 2}. Use
+    five or fewer, and at least one at each site.
   variant: abd
   may:
     systems.store.replicas: any

@@ -106,10 +106,10 @@ tour:
      say: "A read from the standby takes only 1 ms. The price is data that can be more than 200 ms out of date."}
 challenge:
   task: >-
-    Serve the reads at B within 5 ms on average. Users must still see their own
-    writes, and those of each other user in order, although messages often overtake
-    each other. With protocol: lww, the store's "read" and "write" say how many
-    replicas a request waits for.
+    Serve the reads at B within 5 ms on average. Users must still see their own writes,
+    and those of each other user in order, although messages often overtake each other.
+    The protocol is abd or lww. With lww, you choose the read quorum and the write
+    quorum: how many replicas a request waits for.
   variant: majority
   may: [systems.store.protocol, systems.store.read, systems.store.write]
   trials:

@@ -104,9 +104,10 @@ tour:
 challenge:
   task: >-
     One of the ten machines breaks, and responds to every request with an error. Serve
-    99% of the requests, in 30 ms or less on average. Under "systems", change the
-    pool's "balance". The balancer can also remove a machine after some errors in a
-    row, as in eject: {errors: 100, for: 1s}.
+    99% of the requests, in 30 ms or less on average. Choose a balancing policy, such as
+    round-robin, two-choices or least-connections. With outlier ejection, as in
+    {errors: 100, for: 1s}, the balancer also removes a machine for a while after some
+    errors in a row.
   variant: random
   may: [systems.pool.balance, systems.pool.eject]
   trials:

@@ -91,11 +91,12 @@ tour:
      say: "The service is back, and the breaker has closed. Only 90 calls have timed out instead of 30,000, but no extra call has succeeded."}
 challenge:
   task: >-
-    Give the users a circuit breaker that does well in three trials. In the long
-    outage, at most 100 calls may fail. After that outage, and after one of a single
-    second, at most 500 calls may be refused. And if the service is up but fails one
-    call in four, no call may be refused. Add the breaker to the workload "users"
-    under "load". Begin with breaker: {preset: gobreaker, failures: 6, wait: 60s}.
+    Give the users a circuit breaker that does well in three trials. In the long outage,
+    at most 100 calls may fail. After that outage, and after one of a single second, at
+    most 500 calls may be refused. And if the service is up but fails one call in four,
+    no call may be refused. Begin with the breaker
+    {preset: gobreaker, failures: 6, wait: 60s}, which opens after 6 failures in a row
+    and stays open for 60 seconds.
   variant: none
   may: [load.users.breaker]
   trials:

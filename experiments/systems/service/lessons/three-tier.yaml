@@ -110,10 +110,9 @@ tour:
      say: "This shop has served nobody since the power failed. One tier in a single zone is enough to stop all of it."}
 challenge:
   task: >-
-    Serve 99.9% of all requests with five machines or fewer, whichever zone loses
-    power. Load balancers are not counted. Under "systems", place the web servers and
-    the database, as in machines: {a: 1, c: 2}, and tune the health check. Under
-    "load", the users may get a timeout and a number of retries, as in retry: 1.
+    Serve 99.9% of all requests with five machines or fewer, whichever zone loses power.
+    Choose how many web servers and database replicas each zone has, as in {a: 1, c: 2},
+    and tune the health check. You may also give the users a timeout and some retries.
   variant: one-zone
   may:
     systems.web.machines: any

@@ -86,11 +86,11 @@ tour:
      say: "The coordinator is back and has aborted the transfer, so reads succeed again. Two-phase commit stayed atomic, but blocked for ten seconds."}
 challenge:
   task: >-
-    The replicated coordinator is busy with transfers when its leader crashes. Resolve
-    in-doubt transactions within 500 ms on average. In a second trial nothing crashes,
-    but messages take 25 ms, and 95% of the transfers must succeed. Change the
-    election timeout, and how often a leader polls the shards for in-doubt
-    transactions ("recovery").
+    The replicated coordinator is busy with transfers when its leader crashes. Keep the
+    longest time that a transaction is in doubt within 500 ms on average. In a second
+    trial nothing crashes, but messages take 25 ms, and 95% of the transfers must
+    succeed. Change the election timeout, and the recovery interval at which a leader
+    polls the shards for in-doubt transactions.
   variant: replicated
   may:
     systems.db.election: {from: 20ms, to: 500ms}
