@@ -1,6 +1,7 @@
 package course
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -163,6 +164,9 @@ func (c *Challenge) variants(tree *document.Node) *document.Node {
 	}
 	return all
 }
+
+// MachinesGoal returns the limit on machines, written like an expectation.
+func (c *Challenge) MachinesGoal() string { return fmt.Sprint("machines <= ", c.Machines) }
 
 // Allows tells whether students may change what is at a path.
 func (c *Challenge) Allows(path string) bool {

@@ -50,8 +50,7 @@ type Question struct {
 type Challenge struct {
 	Task     Text     `json:"task"`
 	Variant  string   `json:"variant"`
-	Goal     []string `json:"goal"`
-	Machines int64    `json:"machines"` // at most; 0: any number
+	Goals    []Goal   `json:"goals"`
 	Controls []Slider `json:"controls"` // for what may be changed
 }
 
@@ -68,7 +67,7 @@ func labelled(sliders []steer.Slider) (all []Slider) {
 	return all
 }
 
-func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
+func outline(file *experiments.File, shown []*experiments.Scenario, reg *experiments.Registry) Outline {
 	o := Outline{
 		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: language.AllBoth(file.Warnings),
 		Seed: strconv.FormatUint(file.Study.Seed, 10), End: end(shown), Sites: shown[0].SiteNames(), Systems: askable(shown[0]),
@@ -96,7 +95,7 @@ func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
 		}
 	}
 	if c := course.ChallengeOf(file); c != nil {
-		o.Challenge = &Challenge{Translated(c.Task), c.Variant, c.Goal, c.Machines, labelled(steer.Controls(file, c))}
+		o.Challenge = &Challenge{Translated(c.Task), c.Variant, goalsOf(file, c, reg), labelled(steer.Controls(file, c, reg))}
 	}
 	return o
 }

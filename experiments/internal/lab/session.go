@@ -32,7 +32,7 @@ func (s *Session) Open(source Source) (Outline, error) {
 	shown := source.shown(file)
 	s.source, s.file, s.end = source, file, end(shown)
 	s.rewind()
-	o := outline(file, shown)
+	o := outline(file, shown, s.registry)
 	o.Labels = source.labels(file, s.registry)
 	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
 	if first := s.panes[0]; !isConnected(first.calls) && !shown[0].Computed() { // a graph would show little

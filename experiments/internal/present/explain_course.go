@@ -46,7 +46,7 @@ func (p *Page) challenge(f *experiments.File) {
 	}
 	p.say("All these goals must be met:")
 	if c.Machines > 0 {
-		p.Line("  machines <= %d", c.Machines)
+		p.Line("  %s", c.MachinesGoal())
 	}
 	for _, goal := range c.Goal {
 		p.Line("  %s", goal)

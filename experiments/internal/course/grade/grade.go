@@ -118,7 +118,7 @@ func execute(c *course.Challenge, exam *experiments.File, o run.Options) Grade {
 		if count > c.Machines {
 			status = run.Failed
 		}
-		g.add(Goal{Text: fmt.Sprint("machines <= ", c.Machines), Found: fmt.Sprint(count)}, status)
+		g.add(Goal{Text: c.MachinesGoal(), Found: fmt.Sprint(count)}, status)
 	}
 	for _, v := range result.Variants {
 		for _, x := range v.Expectations {

@@ -18,13 +18,3 @@ export function label(part, name) {
   const words = labels && Object.hasOwn(labels[part], name) && labels[part][name];
   return words ? pick(words) : name;
 }
-
-/**
- * glossary explains the names of loads and faults in some rules, because the picture shows only their labels.
- * @param {string[]} rules
- */
-export function glossary(rules) {
-  const names = [...new Set(rules.join(" ").match(/[\p{L}\p{N}_-]+/gu))];
-  const meanings = (/** @type {string} */ name) => [label("load", name), label("faults", name)].filter((words) => words !== name);
-  return names.flatMap((name) => meanings(name).map((words) => `${name} = ${words}`)).join("; ");
-}

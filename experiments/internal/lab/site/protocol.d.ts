@@ -18,7 +18,8 @@ export type Lesson = Source & { title?: Text; course?: boolean };
 export type Unit = { title: Text; lessons: Lesson[] };
 export type Problem = { message: Text; line?: number; column?: number; hint?: Text; in?: List<Text>; source?: string };
 export type Question = { ask: Text; choices: Text[]; answer: number; because: Text; meanings: Partial<Record<string, Text>> };
-export type Challenge = { task: Text; variant: string; goal: List<string>; machines: number; controls: List<Slider> };
+export type Challenge = { task: Text; variant: string; goals: List<Goal>; controls: List<Slider> };
+export type Goal = { trial: string; text: string; words: Text };
 export type Slider = { path: string; label: Text; values: List<string>; index: number; text: string };
 export type Moment = { say: Text; variant: string; open: string; point: List<string> };
 export type Outline = {
@@ -27,7 +28,7 @@ export type Outline = {
   sites: List<string>; systems: List<string>; sliders: List<Slider>; key: number | null; labels: Labels;
 };
 export type Year = { fault: string; schedules: { every: number; for: number }[]; variants: YearVariant[] };
-export type YearVariant = { name: string; failed: Harm; stale: Harm | null };
+export type YearVariant = { name: string; failed: Harm | null; stale: Harm | null };
 export type Harm = { healthy: number; during: number; yearly: number[] };
 export type Labels = Record<"variants" | "load" | "faults", Partial<Record<string, Text>>>;
 
@@ -139,7 +140,7 @@ export type Calls = {
   import: Call<{ path: string; named: boolean; size: number }[], Imported, Progress>;
   survey: Call<Source, Overview, Overview>;
   conclude: Call<Source, Outcome, Progress & { estimates: List<Estimate> }>;
-  year: Call<Source, Year, Progress>;
+  year: Call<Source, Year, Progress & { year: Year }>;
   judge: Call<{ challenge: Source; text: string }, Mark, Mark>;
   report: Call<Source & { language: Language }, Report, Progress>;
 };

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/scenarios/yamledit"
@@ -15,8 +16,8 @@ import (
 
 // Controls returns one for each rule of a challenge, with the values that a file has for it. They
 // are set by an Action with Control.
-func Controls(file *experiments.File, c *course.Challenge) (controls []Slider) {
-	judged := file.Variants[max(0, slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == c.Variant }))]
+func Controls(file *experiments.File, c *course.Challenge, reg *experiments.Registry) (controls []Slider) {
+	judged := graded(file, c, reg)
 	for _, rule := range c.Rules {
 		s := Slider{Path: rule.Path, Label: label(rule.Path), Index: -1}
 		now := cmp.Or(at(file.Written, rule.Path), byDefault(judged, rule.Path))
@@ -31,6 +32,19 @@ func Controls(file *experiments.File, c *course.Challenge) (controls []Slider) {
 		controls = append(controls, s)
 	}
 	return controls
+}
+
+// graded returns the scenario that a challenge grades. That may be none of the variants.
+func graded(file *experiments.File, c *course.Challenge, reg *experiments.Registry) *experiments.Scenario {
+	i := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == c.Variant })
+	if i >= 0 {
+		return file.Variants[i]
+	}
+	bare, err := decode.Design(file, "", nil, nil, reg)
+	if err != nil { // only its variants complete it
+		return file.Variants[0]
+	}
+	return bare.Variants[0]
 }
 
 // choices returns values with the present one among them, and its index; -1 if there is none.

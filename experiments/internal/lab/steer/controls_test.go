@@ -34,12 +34,12 @@ func solve(t *testing.T, name, shown string) string {
 		if value == "" {
 			continue
 		}
-		control := steer.Controls(l.file, c)[i]
+		control := steer.Controls(l.file, c, registry)[i]
 		if control.Values != nil && !slices.Contains(control.Values, value) {
 			t.Errorf("%s is not on %v", value, control)
 		}
 		l.click(steer.Action{Do: "set", Path: control.Path, Value: value, Control: true})
-		if after := steer.Controls(l.file, c)[i]; after.Text != value && (after.Index < 0 || after.Values[after.Index] != value) {
+		if after := steer.Controls(l.file, c, registry)[i]; after.Text != value && (after.Index < 0 || after.Values[after.Index] != value) {
 			t.Errorf("%s leaves %v", value, after)
 		}
 	}
@@ -88,12 +88,22 @@ func TestControlsHaveRoundValuesAndThePresentOne(t *testing.T) {
 		"systems.store.quorum-timeout: {from: 45s, to: 90000ms}": "[333ms] 45s 50s 1m 1.2m 90000ms",
 	} {
 		file := open(t, scenario+rule+"}}").file
-		c := steer.Controls(file, course.ChallengeOf(file))[0]
+		c := steer.Controls(file, course.ChallengeOf(file), registry)[0]
 		if c.Index >= 0 {
 			c.Values[c.Index] = "[" + c.Values[c.Index] + "]"
 		}
 		if got := c.Text + strings.Join(c.Values, " "); got != want {
 			t.Errorf("%s: %s, want %s", rule, got, want)
+		}
+	}
+}
+
+// The first variant of pacelc has quorums of 1, but the challenge grades the scenario without any variant.
+func TestControlsHaveTheValuesThatAreGraded(t *testing.T) {
+	file := open(t, lesson(t, "pacelc")).file
+	for _, c := range steer.Controls(file, course.ChallengeOf(file), registry) {
+		if c.Text != "quorum" {
+			t.Errorf("%s is %q", c.Path, c.Text)
 		}
 	}
 }
@@ -111,7 +121,7 @@ func shownBy(file *experiments.File) (all []steer.Slider) {
 		}
 	}
 	if c := course.ChallengeOf(file); c != nil {
-		all = append(all, steer.Controls(file, c)...)
+		all = append(all, steer.Controls(file, c, registry)...)
 	}
 	return all
 }
@@ -132,7 +142,7 @@ func TestTheCourseNamesItsControlsInBothLanguages(t *testing.T) {
 		}
 	}
 	file := open(t, "systems: {store: {kind: raft}}\nmeasure: {to: 1s}\nchallenge: {task: Try., goal: [lost(store) = 0], may: [systems.store.pre-vote]}").file
-	if got := steer.Controls(file, course.ChallengeOf(file))[0].Label; got != "Setting pre-vote of store" || !translated(got) {
+	if got := steer.Controls(file, course.ChallengeOf(file), registry)[0].Label; got != "Setting pre-vote of store" || !translated(got) {
 		t.Errorf("another path is called %q", got)
 	}
 }

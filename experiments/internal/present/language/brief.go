@@ -27,7 +27,7 @@ func (l Language) Brief(e experiments.Expression) (title string, omitted []exper
 	measure.Label = cmp.Or(measure.Title, measure.Label)
 	e.Measure, e.Args = &measure, maps.Clone(e.Args)
 	for _, arg := range measure.Args {
-		isWorthShowing := e.Args[arg.Name] != "" && !isThreshold(arg)
+		isWorthShowing := e.Args[arg.Name] != "" && !IsThreshold(arg)
 		if isWorthShowing && !hasPlaceholder(measure.Label, arg) {
 			omitted = append(omitted, arg)
 			delete(e.Args, arg.Name)
@@ -43,8 +43,8 @@ func (l Language) Brief(e experiments.Expression) (title string, omitted []exper
 	return words.Capital(e.Label()), omitted
 }
 
-// isThreshold reports whether an argument only tunes a measure, such as the minimum length of an outage.
-func isThreshold(arg experiments.Arg) bool {
+// IsThreshold reports whether an argument only tunes a measure, such as the minimum length of an outage.
+func IsThreshold(arg experiments.Arg) bool {
 	isNumeric := arg.Type == experiments.ArgSpan || arg.Type == experiments.ArgCount
 	return arg.Optional && isNumeric
 }
