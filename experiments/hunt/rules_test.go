@@ -103,6 +103,26 @@ func TestARuleThatIsRarelyJudgedIsUndecided(t *testing.T) {
 	}
 }
 
+func TestARuleOfSessionsNeedsAClientWithTwoOperations(t *testing.T) {
+	r := unshrunk(t, 2, "load.users={open: ~, keys: ~, script: [{at: 1s, write: 1}, {at: 2s, read: 1}]}", "expect=[read-your-writes(store)]")
+	if r.Found != nil || !strings.HasSuffix(r.Undecided(), "no client completed two operations") {
+		t.Errorf("found %+v, undecided: %q", r.Found, r.Undecided())
+	}
+}
+
+func TestAShrunkScriptKeepsItsSites(t *testing.T) {
+	const moving = `
+sites: {A: 1, B: 1}
+systems: {store: {kind: primary, ack: none, lag: 2s, reads: any, failover: false}}
+load: {me: {calls: store, script: [{at: 2s, user: 1, site: A, write: 1}, {at: 2500ms, user: 2, site: A, read: 1}, {at: 3s, user: 1, site: B, read: 1}]}}
+measure: {to: 10s}
+expect: [read-your-writes(store)]`
+	r := hunted(t, moving, hunt.Options{Worlds: 2})
+	if r.Found == nil || !strings.Contains(string(r.Found.YAML()), "site: B") || strings.Contains(string(r.Found.YAML()), "user: 2") {
+		t.Errorf("found %+v", r.Found)
+	}
+}
+
 func TestAFaultKeepsOnlyTheTargetsThatItNeeds(t *testing.T) {
 	f := found(t, store, "systems.store={kind: service, replicas: ~}", "systems.idle={kind: service, machines: 4}", "expect=[yield(users) = 100%]",
 		"faults={m: {monkey: idle, kinds: [clock-jump]}, f: {crash: idle.1+idle.2+store.1+idle.3+idle.4, at: 1s, for: 2s}}")

@@ -27,6 +27,9 @@ func demand(t *testing.T, name, text string, linearizable bool) {
 	if v.Status == check.Violated && check.Linearizable(v.Witness, 0).Status != check.Violated {
 		t.Errorf("%s: the witness is no violation by itself:\n%v", name, v)
 	}
+	if linearizable && check.Sequential(histories[0].History, 0).Status != check.NoViolation {
+		t.Errorf("%s is linearizable, but not found to be sequential", name)
+	}
 }
 
 // inTurn writes operations one after the other. Each is function|value|type|value.

@@ -60,8 +60,25 @@
 //   - An operation that was answered late was still answered.
 //   - The key holds nil before the beginning.
 //   - A delete writes nil, so a read of nil no longer names its write. [Linearizable]
-//     searches such a key. [ReadYourWrites] and [MeasureStaleness] call the read old
-//     only if no delete explains it. The other rules leave the key undecided.
+//     and [Sequential] search such a key. [ReadYourWrites] and [MeasureStaleness] call
+//     the read old only if no delete explains it. The other rules leave the key undecided.
+//
+// # Sequential consistency
+//
+// [Sequential] also demands one order of all operations, but only each client's own
+// operations must keep their order in time. So a read may be stale:
+//
+//	Ann   write x 7 ── read y: nil      Ann's read can come before Bob's write,
+//	Bob   write y 8 ── read x: nil      or Bob's before Ann's, but not both
+//
+// Each key is right by itself here, so keys cannot be judged apart. The problem is
+// NP-complete even with unique values (Gibbons and Korach). But real stores apply most
+// writes in the order of their answers, so the search begins with that order and revises
+// it only where it fails. Histories with other verbs or repeated values get a plain
+// depth-first search, which decides short ones. [Rule.Order] returns the order that was found.
+//
+// Unlike Lamport's definition, the check does not let a read return a value whose write
+// began only afterwards. No store can do that, and [Causal] rejects it too.
 //
 // # Sessions and causes
 //
@@ -76,8 +93,8 @@
 // a read of that value. This is CC, the weakest of the three models of Bouajjani
 // et al. Clients need not agree on the order of independent writes, as they must
 // in CCv. A client may even change its mind about that order, which CM forbids.
-// [MonotonicWrites] and [WritesFollowReads] forbid only some of these chains. One
-// search serves all three, and finds the shortest chain if the budget allows.
+// Each of the four session guarantees forbids only some of these chains. One
+// search serves them all, and finds the shortest chain if the budget allows.
 //
 //   - Operations of one client that overlap are not ordered. Nor are the parts of
 //     an operation on several keys. An operation that begins at the instant of its
@@ -90,7 +107,13 @@
 // [ReadYourWrites] and [MonotonicReads] need no search. They order writes by real
 // time, even if neither depends on the other. So they notice an update that a
 // wrong clock has lost, which CC allows. Causal implies these two only where
-// dependencies order the writes of each key, as with a single writer.
+// dependencies order the writes of each key, as with a single writer. [Rules] also has
+// both in the textbook's order, by chains: read-your-writes-causal and monotonic-reads-causal.
+//
+// So linearizable implies sequential, which implies causal, which implies the session
+// guarantees in the textbook's order. The first step fails only where a client begins an
+// operation at the instant of its last answer, because linearizability lets the two overlap.
+// If no client has completed two operations, the verdict of the weaker rules is Untested.
 //
 // # Transactions
 //
@@ -126,7 +149,8 @@
 // # Sources
 //
 // M. Herlihy, J. Wing: Linearizability: a correctness condition for concurrent
-// objects, ACM TOPLAS 12(3), 1990. P. Gibbons, E. Korach: Testing shared
+// objects, ACM TOPLAS 12(3), 1990. L. Lamport: How to make a multiprocessor computer that
+// correctly executes multiprocess programs, IEEE Trans. Computers 28(9), 1979. P. Gibbons, E. Korach: Testing shared
 // memories, SIAM J. Computing 26(4), 1997, for clusters and zones. J. Wing,
 // C. Gong: Testing and verifying concurrent objects, J. Parallel and
 // Distributed Computing 17, 1993, and G. Lowe: Testing for linearizability,

@@ -154,11 +154,46 @@ func ExampleCausal() {
 	}
 	// Output:
 	// linearizable: violated
+	// sequential: violated
 	// causal: violated
 	// read-your-writes: no violation found
 	// monotonic-reads: no violation found
 	// monotonic-writes: no violation found
 	// writes-follow-reads: no violation found
+	// read-your-writes-causal: no violation found
+	// monotonic-reads-causal: no violation found
+}
+
+// Each client writes a key, and then misses the write of the other.
+func ExampleSequential() {
+	h := parse(`
+		0 ann/0  0s..1s  write k1 7 -> ok
+		1 bob/0  0s..1s  write k2 8 -> ok
+		2 ann/0  2s..3s  read  k2   -> nil
+		3 bob/0  2s..3s  read  k1   -> nil
+	`)
+	fmt.Println(check.Sequential(h, 0).Status)
+	fmt.Println(check.Sequential(h[:3], 0).Status)
+	// Output:
+	// violated
+	// no violation found
+}
+
+// A stale read is sequentially consistent, because it can be put before the write.
+func ExampleRule_Order() {
+	h := parse(`
+		0 ann/0  0s..1s  write k1 7 -> ok
+		1 bob/0  2s..3s  read  k1   -> nil
+	`)
+	for _, rule := range check.Rules()[:2] {
+		order, found := rule.Order(h, 0)
+		fmt.Printf("%s: %v\n%v", rule.Name, found, order)
+	}
+	// Output:
+	// linearizable: false
+	// sequential: true
+	// 1  bob/0  2s..3s  read k1     -> nil
+	// 0  ann/0  0s..1s  write k1 7  -> ok
 }
 
 func ExampleIsolations() {

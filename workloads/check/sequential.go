@@ -86,7 +86,7 @@ func searchSequential(h history.History, budget int64) Verdict {
 		reason := because("gave up after %s over %s", words.Count(found.steps, "step"), words.Count(len(h), "operation"))
 		return Verdict{Status: Undecided, Key: h[0].Key, Reason: reason, Steps: found.steps}
 	}
-	v := sequentialWitness(values(found.guilty), budget)
+	v := sequentialViolation(h, found, budget)
 	v.Steps += found.steps
 	return v
 }
@@ -125,45 +125,3 @@ func forAllKeys(h history.History, budget int64) int64 {
 
 // stepsMax keeps sums of steps far from overflow.
 const stepsMax = 1 << 60
-
-// sequentialWitness is the verdict on operations that have no order, of which it keeps few.
-func sequentialWitness(guilty history.History, budget int64) Verdict {
-	var steps int64
-	witness := shrink(guilty, anyTime, func(part history.History) bool {
-		if steps >= budget {
-			return false
-		}
-		found := orderSequentially(part, budget-steps)
-		steps += found.steps + int64(len(part))
-		return found.status == Violated
-	})
-	ops := pointers(witness)
-	reason := because("no order of these operations keeps the order of each client and explains their results")
-	v := violation(sequentialRule, reason, ops...)
-	v.Steps, v.Cycle = steps, dependenciesOf(orderSequentially(witness, budget).cycle, v.Witness)
-	return v
-}
-
-// dependenciesOf tells a cycle of waits among the operations of a witness, beginning with the first of them.
-func dependenciesOf(cycle []wait, witness history.History) (all []Dependency) {
-	place := func(n *node) int64 {
-		return int64(slices.IndexFunc(witness, func(op history.Op) bool { return op.ID == n.ID }))
-	}
-	first := 0
-	for _, w := range slices.Backward(cycle) { // a wait points back in the order
-		d := Dependency{From: place(w.awaited), To: place(w.waiter), Key: w.waiter.Key}
-		switch w.cause {
-		case forSession:
-			d.Kind, d.Reason = "session", because("one client sent them in this order")
-		case forValue:
-			d.Kind, d.Reason = "wr", because("the read returned %v, the value of the write", w.waiter.Result)
-		default:
-			d.Kind, d.Reason = "rw", because("the read returned %v, so the write had not yet taken effect", w.awaited.Result)
-		}
-		all = append(all, d)
-		if d.From < all[first].From {
-			first = len(all) - 1
-		}
-	}
-	return slices.Concat(all[first:], all[:first])
-}

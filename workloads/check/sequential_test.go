@@ -261,8 +261,8 @@ func TestLongSequentialHistoriesAreDecided(t *testing.T) {
 }
 
 func TestSequentialKeepsToItsBudget(t *testing.T) {
-	h := standby(2000, 200, 20, 1, true)
-	withDelete := append(slices.Clone(h), history.Op{ID: 2000, Verb: ask.Delete, Invoke: 1e6, Return: 1e6, Outcome: ask.OK})
+	h := standby(10_000, 2000, 100, 1000, false)
+	withDelete := append(slices.Clone(h), history.Op{ID: 10_000, Verb: ask.Delete, Invoke: 1e6, Return: 1e6, Outcome: ask.OK})
 	for _, h := range []history.History{h, withDelete} {
 		v := searchSequential(h, 10)
 		if v.Status != Undecided || v.Steps > 2*int64(len(h)) {

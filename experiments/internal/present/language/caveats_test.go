@@ -23,6 +23,7 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.DataLoss:       {"The design", "about 3"},
 	caveat.CanCollapse:    {`during "wear"`},
 	caveat.Unfinished:     {"10s", "most requests still fail"},
+	caveat.NoSession:      {" with small"},
 	caveat.Unstruck:       {"", "For rare failures, use nines year."},
 	caveat.TooFewRequests: {"100 requests", "nines year"},
 	caveat.UnknownInRuns:  {"2", "5 runs"},
