@@ -27,7 +27,7 @@ var (
 
 func (s SpaceTime) compose(width float64) *sheet {
 	s = s.stepped()
-	d := spaceDraw{page: newPage(s.Title, s.Provenance, width), lay: newSpaceLayout(s)}
+	d := spaceDraw{page: newPage(s.Title, s.Provenance, width), lay: newSpaceLayout(s, barAlone)}
 	if s.Summary != "" {
 		d.paragraph(named, s.Summary)
 		d.y += 8

@@ -40,7 +40,7 @@ const (
 //
 //	<g class="item message" data-node="B1 A2" data-cause="right's operation 8" data-time="11000483327" …>
 func (s SpaceTime) WriteInteractiveSVG(w io.Writer, id string) error {
-	i := interactive{spaceLayout: newSpaceLayout(s), out: bufio.NewWriter(w), id: id}
+	i := interactive{spaceLayout: newSpaceLayout(s, barAndLabel), out: bufio.NewWriter(w), id: id}
 	i.laneNames = max(60, i.laneNames)
 	height := float64(len(s.Scenes)) * (i.height + 62)
 	i.say("<svg id=\"%s\" class=\"spacetime\" xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %s\" tabindex=\"0\" role=\"group\" aria-label=\"%s\">\n",
@@ -52,6 +52,18 @@ func (s SpaceTime) WriteInteractiveSVG(w io.Writer, id string) error {
 	}
 	i.say("</svg>\n")
 	return i.out.Flush()
+}
+
+// barAndLabel is the footprint in a page. There a label begins with its bar, unless it would cross the end of the scene.
+func barAndLabel(s Scene, o Operation) Operation {
+	const plotWidthMin = interactiveWidth - laneNamesMax - 44
+	if o.Thread == 0 { // it has no label
+		return o
+	}
+	label := time.Duration(float64(s.To-s.From) * min(1, laned.room(o.Label)/plotWidthMin))
+	o.From = min(o.From, s.To-label)
+	o.To = max(o.To, o.From+label)
+	return o
 }
 
 // interactive writes an SVG element by element.

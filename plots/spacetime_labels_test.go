@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +21,19 @@ func TestCloseOperationsOfACounterexampleKeepTheirLabels(t *testing.T) {
 		if !strings.Contains(svg.String(), o.Label) {
 			t.Errorf("%q is not drawn", o.Label)
 		}
+	}
+}
+
+func TestLabelsInAPageDoNotCoverEachOther(t *testing.T) {
+	const ms = time.Millisecond
+	var ops []Operation
+	for i, from := range []time.Duration{400 * ms, 450 * ms, 1100 * ms, 1190 * ms} {
+		ops = append(ops, Operation{Lane: 1, From: from, To: from + 2*ms, Label: "read key 0 → nil", Thread: i + 1})
+	}
+	s := SpaceTime{Lanes: []Lane{{Name: "A1"}, {Name: "users", Client: true}}, Scenes: []Scene{{To: 1200 * ms, Operations: ops}}}
+	rows := newSpaceLayout(s, barAndLabel).placed[0]
+	if !slices.Equal(rows, []int{0, 1, 0, 1}) {
+		t.Errorf("the rows are %v", rows)
 	}
 }
 

@@ -31,12 +31,18 @@ type spaceLayout struct {
 	placed    [][]int   // of each scene: the row of each operation; -1 where there is none for it
 }
 
-func newSpaceLayout(s SpaceTime) *spaceLayout {
+// footprint returns an operation with the times that it takes up in its row.
+type footprint func(Scene, Operation) Operation
+
+// barAlone is the footprint on a sheet, whose labels find their own places.
+func barAlone(_ Scene, o Operation) Operation { return o }
+
+func newSpaceLayout(s SpaceTime, takes footprint) *spaceLayout {
 	s.check()
 	l := &spaceLayout{SpaceTime: s, line: make([]float64, len(s.Lanes)), above: make([]bool, len(s.Lanes))}
 	room := make([]int, len(s.Lanes)) // rows of bars of each lane
 	for _, scene := range s.Scenes {
-		l.placed = append(l.placed, l.stack(scene, room))
+		l.placed = append(l.placed, l.stack(scene, room, takes))
 	}
 	for i, lane := range s.Lanes {
 		l.laneNames = max(l.laneNames, min(laneNamesMax, ticked.room(lane.Name)))
@@ -96,7 +102,7 @@ func (l *spaceLayout) bands(f Fault) (all [][2]float64) {
 
 // stack gives each operation of a scene a row of its lane in which it overlaps
 // no other: highlighted ones first, then in their order.
-func (l *spaceLayout) stack(s Scene, room []int) []int {
+func (l *spaceLayout) stack(s Scene, room []int, takes footprint) []int {
 	rows := make([]int, len(s.Operations))
 	order := make([]int, len(s.Operations))
 	for i := range order {
@@ -112,12 +118,16 @@ func (l *spaceLayout) stack(s Scene, room []int) []int {
 		if o.From > s.To || o.To < s.From {
 			continue
 		}
+		whole := takes(s, o)
 		for row := range barRowsMax {
 			at := [2]int{o.Lane, row}
-			if slices.ContainsFunc(taken[at], o.overlaps) {
+			if row == barRowsMax-1 { // a covered label is better than a missing operation
+				whole = o
+			}
+			if slices.ContainsFunc(taken[at], whole.overlaps) {
 				continue
 			}
-			taken[at] = append(taken[at], o)
+			taken[at] = append(taken[at], whole)
 			rows[i] = row
 			room[o.Lane] = max(room[o.Lane], row+1)
 			break

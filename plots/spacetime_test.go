@@ -168,7 +168,7 @@ var exchange = SpaceTime{
 
 // TestALostMessageEndsAtTheWall that it fell to, and not at a machine.
 func TestALostMessageEndsAtTheWall(t *testing.T) {
-	l := newSpaceLayout(exchange)
+	l := newSpaceLayout(exchange, barAlone)
 	scene := exchange.Scenes[0]
 	arrows := l.arrows(scene, scene.Messages, newTimeScale(0, 1e7, 100, 400))
 	top, bottom := l.wall(0)
