@@ -234,6 +234,7 @@ type narrator struct {
 	story          []*history.Op // as operations on one key each
 	machines       []string      // names by number
 	decimals       int           // of the times
+	namesClients   bool          // the name of a workload does not say enough of who sent an operation
 }
 
 // newNarrator collects names for the values of a story.
@@ -251,7 +252,18 @@ func newNarrator(e evidence) *narrator {
 	for i := range e.Witness {
 		story = slices.AppendSeq(story, e.Witness[i].Parts())
 	}
-	return &narrator{history.Teller{Key: "key", Names: names}, story, nil, timeDecimals(e.Witness)}
+	return &narrator{history.Teller{Key: "key", Names: names}, story, nil, timeDecimals(e.Witness), needsClients(e)}
+}
+
+// needsClients tells whether a rule follows each client, and its witness has several of one workload.
+func needsClients(e evidence) bool {
+	followsClients := func(r check.Rule) bool {
+		return strings.HasPrefix(e.expression.Text, r.Name+"(") && r.Name != "linearizable"
+	}
+	hasFellow := func(a history.Op) bool {
+		return slices.ContainsFunc(e.Witness, func(b history.Op) bool { return a.Group == b.Group && a.Client != b.Client })
+	}
+	return slices.ContainsFunc(check.Rules(), followsClients) && slices.ContainsFunc(e.Witness, hasFellow)
 }
 
 // machines returns the names of a variant's machines by number. Where no run
@@ -270,7 +282,15 @@ func machines(v *run.Variant) (names []string) {
 
 // row tells one operation: when, who, what, where, and the answer.
 func (n *narrator) row(op *history.Op, l Language) []any {
-	return []any{op.Invoke.Seconds(n.decimals) + "–" + op.Return.Seconds(n.decimals) + " s", op.Group, l.Text(n.Verb(op)), l.Text(n.where(op)), l.Text(n.answer(op))}
+	return []any{op.Invoke.Seconds(n.decimals) + "–" + op.Return.Seconds(n.decimals) + " s", n.who(op), l.Text(n.Verb(op)), l.Text(n.where(op)), l.Text(n.answer(op))}
+}
+
+// who names a client as the text form of histories does.
+func (n *narrator) who(op *history.Op) string {
+	if n.namesClients {
+		return fmt.Sprintf("%s/%d", op.Group, op.Client)
+	}
+	return op.Group
 }
 
 func (n *narrator) where(op *history.Op) string {
