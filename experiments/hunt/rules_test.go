@@ -105,7 +105,7 @@ func TestARuleThatIsRarelyJudgedIsUndecided(t *testing.T) {
 
 func TestARuleOfSessionsNeedsAClientWithTwoOperations(t *testing.T) {
 	r := unshrunk(t, 2, "load.users={open: ~, keys: ~, script: [{at: 1s, write: 1}, {at: 2s, read: 1}]}", "expect=[read-your-writes(store)]")
-	if r.Found != nil || !strings.HasSuffix(r.Undecided(), "no client completed two operations") {
+	if r.Found != nil || !strings.HasSuffix(r.Undecided(), "no client read after another operation of its own") {
 		t.Errorf("found %+v, undecided: %q", r.Found, r.Undecided())
 	}
 }

@@ -62,7 +62,7 @@ func runAndJudge(s *experiments.Scenario, seed uint64, stop func() bool, promise
 			shown = judge.Evidence{Inapplicable: 1}
 		}
 		if q.Obstacle == fates.NoSession {
-			shown, q.Reason = judge.Evidence{Unknown: 1}, "no client completed two operations"
+			shown, q.Reason = judge.Evidence{Unknown: 1}, "no client read after another operation of its own"
 		}
 		w.reasons = append(w.reasons, q.Reason)
 		if w.judged = append(w.judged, shown.Never() != judge.Undecided); shown.Broken > 0 {

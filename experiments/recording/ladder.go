@@ -98,7 +98,7 @@ func judgeLadder(file string, in *history.Import, steps int64) (all Judgement, s
 }
 
 const (
-	untestedNote = "No client completed two operations one after the other, so the rules that follow a client tested nothing."
+	untestedNote = "No client read after another operation of its own, so the rules that follow a client tested nothing."
 	touchingNote = "A client began an operation at the very instant of its last answer. " +
 		"The rule linearizable takes the two as concurrent, and the other rules take them in the client's order."
 )

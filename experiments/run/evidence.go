@@ -42,11 +42,11 @@ func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 || m.Computed }
 func (m Metric) Untested() bool { return m.obstacle == fates.AllDeclined }
 
 // Sessionless tells whether a check that compares the operations of a client has tested nothing,
-// because in no run a client completed two.
+// because in no run did a client read after another operation.
 func (m Metric) Sessionless() bool { return m.sessionless > 0 && m.sessionless == m.Runs }
 
 // sessionlessAdvice is why an expectation on a Sessionless metric is undecided.
-const sessionlessAdvice = "No client completed two operations. In a script, give the steps of one client the same user."
+const sessionlessAdvice = "No client read after another operation of its own. In a script, give the steps of one client the same user."
 
 // Bounds returns the interval of a number, widened by all that the waiting work and the runs with
 // an unknown value can come to. Such a run weighs as much as an average one.

@@ -48,7 +48,7 @@ type Metric struct {
 	reason     string  // why a run is unknown, if one says so
 
 	obstacle    experiments.Obstacle // of that run
-	sessionless int64                // runs in which a check holds only because no client completed two operations
+	sessionless int64                // runs in which a check has the obstacle fates.NoSession
 }
 
 // Status is what the runs say of an expectation.

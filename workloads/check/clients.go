@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"sort"
 
@@ -69,13 +70,14 @@ func aboutSessions(h history.History, v Verdict) Verdict {
 	return v
 }
 
-// hasSession reports whether some client completed one operation after another.
+// hasSession reports whether some client observed a key after an earlier operation. Every
+// violation of a client's order ends so; clients that only write cannot show one.
 func hasSession(h history.History) bool {
 	type client struct {
 		group  string
 		number uint64
 	}
-	type span struct{ firstEnd, lastInvoke sim.Time }
+	type span struct{ firstEnd, lastRead sim.Time }
 	spans := make(map[client]span)
 	for i := range h {
 		op := &h[i]
@@ -85,10 +87,13 @@ func hasSession(h history.History) bool {
 		who := client{op.Group, op.Client}
 		s, known := spans[who]
 		if !known {
-			s = span{sessionEnd(op), op.Invoke}
+			s = span{sim.Never, math.MinInt64}
 		}
-		s = span{min(s.firstEnd, sessionEnd(op)), max(s.lastInvoke, op.Invoke)}
-		if s.firstEnd <= s.lastInvoke {
+		s.firstEnd = min(s.firstEnd, sessionEnd(op))
+		if op.Verb.Returns || op.Verb == ask.CompareAndSet {
+			s.lastRead = max(s.lastRead, op.Invoke)
+		}
+		if s.firstEnd <= s.lastRead {
 			return true
 		}
 		spans[who] = s

@@ -113,7 +113,7 @@
 // So linearizable implies sequential, which implies causal, which implies the session
 // guarantees in the textbook's order. The first step fails only where a client begins an
 // operation at the instant of its last answer, because linearizability lets the two overlap.
-// If no client has completed two operations, the verdict of the weaker rules is Untested.
+// If no client reads after another operation, the verdict of the weaker rules is Untested.
 //
 // # Transactions
 //

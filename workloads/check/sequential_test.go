@@ -277,6 +277,7 @@ func TestRulesOfSessionsSayWhenTheyTestedNothing(t *testing.T) {
 		"0 a/0 1s..2s write k1 7 -> ok\n1 b/0 3s..4s read k1 -> 7":      true,
 		"0 a/0 1s..4s write k1 7 -> ok\n1 a/0 3s..4s read k1 -> 7":      true,
 		"0 a/0 1s..2s write k1 7 -> unknown\n1 a/0 3s..4s read k1 -> 7": true,
+		"0 a/0 1s..2s write k1 7 -> ok\n1 a/0 3s..4s write k1 8 -> ok":  true,
 		"0 a/0 1s..2s write k1 7 -> ok\n1 a/0 2s..4s read k1 -> 7":      false,
 	} {
 		for _, rule := range Rules() {

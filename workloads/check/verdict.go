@@ -46,7 +46,7 @@ type Verdict struct {
 
 	HasRemedy bool // if Undecided: Reason says what would decide it
 	// Untested is set with NoViolation if the rule compares the operations of a client with each
-	// other, and no client completed one operation after another.
+	// other, and no client read after another operation of its own.
 	Untested bool
 
 	Anomaly string       // of a rule for transactions: the name with which Reason begins
@@ -57,7 +57,7 @@ type Verdict struct {
 // histories.
 func (v Verdict) String() string {
 	if v.Untested {
-		return v.Check + ": " + v.Status.String() + ", but nothing was tested: no client completed two operations"
+		return v.Check + ": " + v.Status.String() + ", but nothing was tested: no client read after another operation of its own"
 	}
 	if v.Status == NoViolation {
 		return v.Check + ": " + v.Status.String()

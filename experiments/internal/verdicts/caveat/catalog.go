@@ -65,7 +65,7 @@ var major = []entry{
 	},
 	{
 		code: NoSession, direction: Optimistic,
-		text:   "The {check|checks} {few} tested nothing{1}, because no client completed two operations.",
+		text:   "The {check|checks} {few} tested nothing{1}, because no client read after another operation of its own.",
 		remedy: "In a script, give the steps of one client the same user.",
 	},
 	{

@@ -15,7 +15,7 @@ const (
 	OwnRemedy    experiments.Obstacle = "remedy"   // the Reason says what would decide it
 )
 
-// NoSession marks a verdict that holds only because no client completed two operations, which the rule compares.
+// NoSession marks a verdict that holds only because its rule had nothing to compare; see check.Verdict.Untested.
 const NoSession experiments.Obstacle = "no-session"
 
 // UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
