@@ -33,6 +33,7 @@ study: {variants: {apart: {}, together: {faults.cut.for: 0s}, majority: {systems
 figures: [` + figure + "]\n"
 }
 
+// No user of scripted has two operations, so causal has nothing to compare.
 const twoChecks = "{kind: history, y: [linearizable(story), causal(story)], names: {user 1: Ann, key 100: x}}"
 
 func TestHistoryHasTheVerdictsOfItsRun(t *testing.T) {
@@ -44,13 +45,13 @@ func TestHistoryHasTheVerdictsOfItsRun(t *testing.T) {
 apart,operation,Ann,write x = 1,1000000000,1020000000,yes
 apart,operation,user 2,read x: nothing,1100000000,1120000000,yes
 apart,verdict,,linearizable: no,,,yes
-apart,verdict,,causal: yes,,,no
+apart,verdict,,causal: not tested,,,no
 together,operation,Ann,write x = 1,1000000000,1020000000,no
 together,operation,user 2,read x: 1,1100000000,1120000000,no
 together,verdict,,linearizable: yes,,,no
-together,verdict,,causal: yes,,,no
+together,verdict,,causal: not tested,,,no
 majority,operation,Ann,write x = 1: refused,`, "majority,operation,user 2,read x: refused,")
-	demand(t, drawn[0].Alt, "apart (Ann write x = 1; user 2 read x: nothing; linearizable: no; causal: yes)")
+	demand(t, drawn[0].Alt, "apart (Ann write x = 1; user 2 read x: nothing; linearizable: no; causal: not tested)")
 }
 
 func TestHistoryInChineseKeepsItsTable(t *testing.T) {

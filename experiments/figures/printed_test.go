@@ -87,7 +87,10 @@ files:   {life.csv: "life (s)\n1\n3\n"}
 const kinds = `
 sites:   {A: 2, B: 3}
 systems: {store: {kind: register}}
-load:    {left: {at: A, pinned: true, calls: store, open: 20/s, deadline: 300ms, keys: uniform(2)}, right: {like: left, at: B}}
+load:
+  left:  {at: A, pinned: true, calls: store, open: 20/s, deadline: 300ms, keys: uniform(2)}
+  right: {like: left, at: B}
+  story: {calls: store, script: [{at: 500ms, write: 9}]}
 faults:  {cut: {partition: [A, B], at: 1s, for: 1s}}
 measure: {to: 3s, report: [yield(left), "latency(left, p50)"]}
 study:   {variants: {abd: {}, one: {systems.store.protocol: lww}}, axes: {faults.cut.for: [1s]}, replications: 6}
@@ -102,6 +105,7 @@ figures:
   - {kind: bars, y: yield(left) %[3]s}
   - {kind: tasks, y: toy(store) %[4]s}
   - {kind: routes, y: toy(store) %[5]s}
+  - {kind: history, y: linearizable(story) %[4]s}
 `
 
 // In each kind of figure, the table has the measure that it names, in the unit that it names.
@@ -132,6 +136,7 @@ func TestTablesHoldWhatTheySay(t *testing.T) {
 		"bars":         {{0, "measure", yield + ", %", "value", 100 * share}},
 		"tasks":        {{0, "machine", "A1", "from_ns", 0}, {0, "phase", "map", "to_ns", 8e9}},
 		"routes":       {{0, "reach", "same machine", "bytes", 10 * toyBlock}},
+		"history":      {{0, "user", "user 1", "from_ns", 5e8}},
 	}
 	drawn, _ := figures.Draw(r)
 	for i, kind := range decode.FigureKinds() {
@@ -159,6 +164,7 @@ func TestTablesHoldWhatTheySay(t *testing.T) {
 func TestLabels(t *testing.T) {
 	const words = ", title: 标题, caption: none, names: {abd: 强一致, one: 最终一致, cut: 断网, percentage points: 百分点, typo: 错, " +
 		"map: 映射, shuffle: 混洗, reduce: 归约, backup: 备份, wasted: 浪费, from: 从, to: 到, same machine: 本机, same site: 本站, other site: 外站, " +
+		"user 1: 甲, key 9: 键, write: 写, linearizable: 线性一致, yes: 是, " +
 		"no failure observed: 无失败, Points are labelled by partition length: 时长, before 断网: 之前, during 断网: 期间}"
 	r := execute(t, fmt.Sprintf(kinds, words+", x-label: 横, y-label: [上, 下]", words+", x-label: 横, y-label: 纵", words+", y-label: [纵, 多余]",
 		words+", x-label: 横", words), run.Options{Study: true})
@@ -169,7 +175,8 @@ func TestLabels(t *testing.T) {
 		for _, m := range texts.FindAllStringSubmatch(written(t, d, figures.SVG), -1) {
 			said += m[1] + " "
 		}
-		hasUnit := strings.Contains(said, "%") || strings.Contains(said, "百分点") || strings.Contains(d.Name, "tasks") && strings.Contains(said, "横（s）")
+		hasUnit := strings.Contains(said, "%") || strings.Contains(said, "百分点") || strings.Contains(d.Name, "tasks") && strings.Contains(said, "横（s）") ||
+			strings.Contains(d.Name, "history") && strings.Contains(said, "横（ms）")
 		if english.MatchString(said) || !strings.Contains(said, "最终一致") || !hasUnit {
 			t.Errorf("%s says: %s", d.Name, said)
 		}

@@ -15,7 +15,7 @@ const histories = "history"
 // HistoryWords words the diagram of a history, for figures and for the lab alike.
 type HistoryWords struct {
 	Language Language
-	// Rename returns an author's name for "user 1" or "key 3", or else the text itself.
+	// Rename returns an author's name for "user 1", "key 3" or a word such as "read", or else the text itself.
 	Rename func(string) string
 }
 
@@ -25,6 +25,10 @@ func (w HistoryWords) own(english, usual string) string {
 		return w.Language.Part(histories, name)
 	}
 	return usual
+}
+
+func (w HistoryWords) word(english string) string {
+	return w.own(english, w.Language.Part(histories, english))
 }
 
 // User names a lane. It names the workload too if the history has several.
@@ -42,7 +46,7 @@ func (w HistoryWords) User(h activity.History, user activity.User) string {
 // Operation labels a bar: "write x = 1", "read x: nothing".
 func (w HistoryWords) Operation(op activity.Operation) string {
 	l := w.Language
-	label := l.Part(histories, op.Verb) + " " + w.own(English.Format("key {1}", op.Key), l.Format("key {1}", op.Key))
+	label := w.word(op.Verb) + " " + w.own(English.Format("key {1}", op.Key), l.Format("key {1}", op.Key))
 	if op.Argument != "" {
 		label += " = " + op.Argument
 	}
@@ -56,22 +60,24 @@ func (w HistoryWords) Operation(op activity.Operation) string {
 	if response == "" {
 		return label
 	}
-	return l.Format("{1}: {2}", label, l.Part(histories, response))
+	return l.Format("{1}: {2}", label, w.word(response))
 }
 
 // Check states a verdict: "causal: yes".
 func (w HistoryWords) Check(c activity.Check) string {
 	verdict := "undecided"
-	switch c.Verdict {
-	case experiments.Holds:
+	switch {
+	case c.IsUntested:
+		verdict = "not tested"
+	case c.Verdict == experiments.Holds:
 		verdict = "yes"
-	case experiments.Violated:
+	case c.Verdict == experiments.Violated:
 		verdict = "no"
 	}
-	return w.Language.Format("{1}: {2}", w.Language.Part(histories, c.Rule), w.Language.Part(histories, verdict))
+	return w.Language.Format("{1}: {2}", w.word(c.Rule), w.word(verdict))
 }
 
 // Mark explains the mark of a witness.
 func (w HistoryWords) Mark() string {
-	return w.Language.Part(histories, "operations that violate the marked check")
+	return w.word("operations that violate the marked check")
 }

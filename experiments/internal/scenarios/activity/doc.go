@@ -29,7 +29,7 @@
 // A HistorySeries, which ReadHistory decodes, has tags of its own. Texts are packed like names.
 //
 //	Den          X            Num
-//	1            verdict      operations in all; the verdict is 0 undecided, 1 holds, 2 violated
+//	1            verdict      operations in all; the verdict is 0 undecided, 1 holds, 2 violated, 3 untested
 //	2            0            the number of a user: the next samples belong to that user
 //	3            0            more of the name of the user's workload
 //	4, 5, 6, 7   0            more of the last operation's verb, keys, argument and result

@@ -45,9 +45,10 @@ type Operation struct {
 
 // Check is the verdict of one rule.
 type Check struct {
-	Rule     string
-	Verdict  experiments.Verdict
-	IsMarked bool // it is the last check with a witness
+	Rule       string
+	Verdict    experiments.Verdict
+	IsUntested bool // it holds only because no user completed two operations
+	IsMarked   bool // it is the last check with a witness
 }
 
 // The tags of the samples of a history. They are stored, and must not change.
@@ -71,7 +72,10 @@ const (
 // The stored codes of outcomes and verdicts are their places in these lists.
 var (
 	outcomes = []ask.Outcome{ask.OK, ask.Fail, ask.Unknown}
-	verdicts = []experiments.Verdict{experiments.Undecided, experiments.Holds, experiments.Violated}
+	verdicts = []Check{
+		{Verdict: experiments.Undecided}, {Verdict: experiments.Holds}, {Verdict: experiments.Violated},
+		{Verdict: experiments.Holds, IsUntested: true},
+	}
 )
 
 // operationSamples is a rough number of samples per operation, including its words and its user.
@@ -102,7 +106,9 @@ func operations(e experiments.Expression, o *experiments.Observation) []experime
 		return t
 	}
 	q := o.Scenario.Evaluate(e, o)
-	t.put(tagHistory, int64(slices.Index(verdicts, q.Verdict)), int64(len(all)))
+	// The only obstacle of a check that holds is that it had nothing to compare.
+	verdict := Check{Verdict: q.Verdict, IsUntested: q.Verdict == experiments.Holds && q.Obstacle != ""}
+	t.put(tagHistory, int64(slices.Index(verdicts, verdict)), int64(len(all)))
 	byUser := func(a, b history.Op) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Client, b.Client))
 	}
@@ -154,8 +160,9 @@ func ReadHistory(all []Judged) (h History) {
 	var checks []Check
 	marked := -1
 	for i, judged := range all {
-		one, verdict := readHistory(judged.Samples)
-		checks = append(checks, Check{Rule: judged.Rule, Verdict: verdict})
+		one, check := readHistory(judged.Samples)
+		check.Rule = judged.Rule
+		checks = append(checks, check)
 		if slices.ContainsFunc(one.Operations, func(op Operation) bool { return op.IsMarked }) {
 			h, marked = one, i
 		} else if i == 0 {
@@ -170,7 +177,7 @@ func ReadHistory(all []Judged) (h History) {
 }
 
 // readHistory decodes one series. Like Read, it skips invalid samples.
-func readHistory(samples []experiments.Sample) (h History, verdict experiments.Verdict) {
+func readHistory(samples []experiments.Sample) (h History, verdict Check) {
 	for _, s := range samples {
 		user, at := len(h.Users)-1, len(h.Operations)-1
 		switch {
