@@ -5,6 +5,7 @@ import { clock, pick } from "./texts.js";
 /** @import { HistoryBar, RunHistory } from "./protocol.js" */
 
 const labelGap = 8; // pixels between two operations in one row
+const lingering = 0.1; // the share of a run for which a history stays after its end
 
 export class HistoryView {
   constructor() {
@@ -27,6 +28,8 @@ export class HistoryView {
     const [first, last] = [Math.min(...bars.map(({ from }) => from)), Math.max(...bars.map(({ to }) => to))];
     const share = (/** @type {number} */ instant) => (instant - first) / Math.max(1, last - first);
     const isOver = now >= last;
+    // Long after its end, the verdicts would be taken for those of the whole run.
+    this.figure.classList.toggle("current", first <= now && now <= last + lingering * end);
     const before = this.figure.firstChild;
     fill(this.figure, [history, bars.map(({ to }) => to <= now)], () => {
       const checks = element("figcaption", ...history.checks.map(({ says, violated, marked }) => element(violated ? "b.trouble" : "b", marked && mark(), pick(says))));
