@@ -28,6 +28,7 @@ type View struct {
 	Value string // under the key; "" if there is none
 	Note  string // about 14 characters: "term 3"
 	Parts []Part
+	Hints []Hint // of the key
 
 	// Version orders the copies of the key within one system, by its first element that differs.
 	// A copy is stale if another one has a later version and another value. Where all versions
@@ -39,6 +40,12 @@ type View struct {
 type Part struct {
 	Name  string // disk3
 	State string // ok, dead, rebuilding or spare
+}
+
+// Hint is a write that a machine keeps for a replica which it could not reach.
+type Hint struct {
+	For   nodes.ID
+	Value string // as in View; "" is a delete
 }
 
 // Ask lets a part of a protocol fill the view, if it is a Shower.

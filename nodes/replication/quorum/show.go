@@ -7,8 +7,7 @@ import (
 	"nines/nodes/view"
 )
 
-// Show tells what the member holds as an owner. Hints are only counted, because they
-// are kept for others.
+// Show tells what the member holds as an owner, and the hints that it keeps for others.
 func (m *Member) Show(v *view.View) {
 	e := m.Owned(v.Key)
 	v.Hold(e.Visible())
@@ -17,6 +16,14 @@ func (m *Member) Show(v *view.View) {
 		v.Note = "tombstone"
 	}
 	v.Count(int64(m.hints.Len()), "{} hint", "{} hints")
+	for _, owner := range m.ring.Owners(v.Key) {
+		h, isKept := m.hints.Get(hint{owner, Entry{Key: v.Key}})
+		if isKept {
+			var shown view.View
+			shown.Hold(h.Visible())
+			v.Hints = append(v.Hints, view.Hint{For: owner, Value: shown.Value})
+		}
+	}
 }
 
 // version orders entries as wants does, apart from tombstones of one time, which look alike.
