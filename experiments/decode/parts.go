@@ -85,7 +85,7 @@ func Parts() []Part {
 		{"question", "the scenario", "A question that the lab asks students before the run, so that they predict the result. The lab shows the correct answer at once, and withdraws it if the runs do not meet all expectations. So add an expectation that checks the answer.",
 			`question: {ask: "How many requests succeed?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
 		{"tour", "the scenario", "A guided tour: a list of moments at which the lab pauses, highlights something and explains it. Each moment is tied to an event in the " +
-			"first run. The lab offers the tour for the variants that it shows first. nines run ignores the tour.",
+			"first run. A moment shows the variants that the lab shows first, unless it names others. nines run ignores the tour.",
 			`tour: [{at: start, after: 1s, point: store, say: All replicas agree.}]`, course.MomentKeys()},
 		{"follow", "a moment of a tour", "The lab follows one request in slow motion, and shows only its messages, its steps and its response. It picks the first matching request from this moment of the tour on. Unless the moment names a " +
 			"variant, the same request is shown in both displayed variants. The moment is skipped if no request matches, or if the run has more than 2,000,000 operations.",

@@ -129,10 +129,6 @@ func leaves(prefix string, changes *document.Node) (paths []string) {
 // Exam returns the scenario that is run to judge a tree: its variants are the trials, and
 // its expectations are the goal.
 func (c *Challenge) Exam(tree *document.Node) *document.Node {
-	exam := *tree
-	exam.Entries = slices.DeleteFunc(slices.Clone(tree.Entries), func(e document.Entry) bool {
-		return e.Key.Text != "files" && e.Key.Text != "products" && !slices.Contains(Changeable, e.Key.Text)
-	})
 	study := document.NewMap()
 	for _, key := range []string{"replications", "intervals"} {
 		study = With(study, key, At(tree, "study."+key))
@@ -141,8 +137,16 @@ func (c *Challenge) Exam(tree *document.Node) *document.Node {
 		study = With(study, "replications", n)
 	}
 	study = With(study, "variants", c.variants(axes.Without(tree)))
-	unwatched := With(With(&exam, "measure.report", nil), "figures", document.NewList())
-	return With(With(unwatched, "study", study), "expect", c.written.goal)
+	return With(With(unwatched(tree), "study", study), "expect", c.written.goal)
+}
+
+// unwatched returns what a scenario runs, without its study and without what it reports or draws.
+func unwatched(tree *document.Node) *document.Node {
+	bare := *tree
+	bare.Entries = slices.DeleteFunc(slices.Clone(tree.Entries), func(e document.Entry) bool {
+		return e.Key.Text != "files" && e.Key.Text != "products" && !slices.Contains(Changeable, e.Key.Text)
+	})
+	return With(With(&bare, "measure.report", nil), "figures", document.NewList())
 }
 
 // variants returns the changes of each trial after those of the judged variant; nil if there is neither.

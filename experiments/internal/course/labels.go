@@ -57,7 +57,7 @@ func PruneLabels(tree *document.Node) (pruned *document.Node, warnings []string)
 		path, what string
 		names      []string
 	}{
-		{"labels.variants", "variant", Keys(At(tree, "study.variants"))},
+		{"labels.variants", "variant", Keys(allVariants(tree))},
 		{"labels.load", "load", added(tree, "load")},
 		{"labels.faults", "fault", slices.Concat(added(tree, "faults"), surges(tree), shocks(tree))},
 	} {

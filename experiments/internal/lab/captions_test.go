@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,7 +22,7 @@ func TestCaptionsQuoteTheirRuns(t *testing.T) {
 	for name, check := range captionChecks {
 		t.Run(name, func(t *testing.T) {
 			s := lesson(t, name)
-			check(&tourist{student: s, Overview: s.survey(), tour: course.TourOf(s.file.Tree)})
+			check(&tourist{student: s, Overview: s.survey(), tour: course.TourOf(s.file.Tree), whole: make(map[string]*experiments.Observation)})
 		})
 	}
 }
@@ -31,6 +32,7 @@ const leftPane, rightPane = 0, 1
 
 // captionChecks omits the numbers that only repeat a setting of the scenario.
 var captionChecks = map[string]func(*tourist){
+	"base": checkBase,
 	"breaker": func(v *tourist) {
 		v.at(0).says("%d of the last 100 calls", v.cells(rightPane, "calls that the breaker", "call failed"))
 		v.at(4).says("Only %.0f calls", v.measure(rightPane, "calls(users, failed)"))
@@ -144,12 +146,16 @@ type tourist struct {
 	*student
 	Overview
 	tour  []course.Moment
-	stop  int                         // the current one, from 0
-	whole [2]*experiments.Observation // the finished run of each pane, made on demand
+	stop  int                                 // the current one, from 0
+	whole map[string]*experiments.Observation // the finished run of each variant, made on demand
 }
 
+// at puts the variants of a stop on screen.
 func (v *tourist) at(stop int) *tourist {
 	v.stop = stop
+	if !slices.Equal(v.source.Shown, v.tour[stop].Show) {
+		v.show(v.tour[stop].Show...)
+	}
 	return v
 }
 
@@ -170,17 +176,57 @@ func (v *tourist) means(phrase string, got, low, high float64) {
 	}
 }
 
-func (v *tourist) followed(pane int) Operation { return v.Stops[v.stop].Requests[pane].Operation }
-
-// panel returns a panel at the current stop, by the beginning of its title. It shows key 0.
-func (v *tourist) panel(pane int, title string) Panel {
+// claims checks a statement of the current caption.
+func (v *tourist) claims(phrase string, isTrue bool) {
 	v.Helper()
-	move := Move{To: v.Stops[v.stop].At, Open: v.tour[v.stop].Open}
+	v.says("%s", phrase)
+	if !isTrue {
+		v.Errorf("the caption says %q, but the run does not bear it out", phrase)
+	}
+}
+
+// holds checks a statement of the current caption against the value on each replica.
+func (v *tourist) holds(phrase string, pane int, want map[string]string) {
+	v.Helper()
+	v.says("%s", phrase)
+	if got := v.copies(pane); !maps.Equal(got, want) {
+		v.Errorf("the caption says %q, but the replicas hold %v, want %v", phrase, got, want)
+	}
+}
+
+func (v *tourist) copies(pane int) map[string]string {
+	values := make(map[string]string)
+	for _, box := range v.scene(pane).Boxes {
+		if box.Values != nil {
+			values[box.Name] = box.Values[0]
+		}
+	}
+	return values
+}
+
+// scene returns a pane at the current stop. It shows the key that the stop watches or follows, or else key 0.
+func (v *tourist) scene(pane int) Scene {
+	v.Helper()
+	moment, stop := v.tour[v.stop], v.Stops[v.stop]
+	move := Move{To: stop.At, Open: moment.Open}
 	if move.Open == "" && !isConnected(v.panes[pane].calls) { // as in Session.Open
 		move.Open = v.panes[pane].world.Scenario.Systems[0].Name
 	}
+	if moment.Key != nil {
+		move.Key = *moment.Key
+	} else if moment.Follow != nil && moment.Follow.Key != nil {
+		move.Key = *moment.Follow.Key
+	}
 	v.reach(move)
-	panels := v.panes[pane].scene(move, false).Panels
+	return v.panes[pane].scene(move, false)
+}
+
+func (v *tourist) followed(pane int) Operation { return v.Stops[v.stop].Requests[pane].Operation }
+
+// panel returns a panel at the current stop, by the beginning of its title.
+func (v *tourist) panel(pane int, title string) Panel {
+	v.Helper()
+	panels := v.scene(pane).Panels
 	i := slices.IndexFunc(panels, func(p Panel) bool { return strings.HasPrefix(p.Key, title) })
 	if i < 0 {
 		v.Fatalf("there is no panel %q at stop %d", title, v.stop)
@@ -205,24 +251,31 @@ func (v *tourist) cells(pane int, title, meaning string) (count int) {
 	return count
 }
 
-// measure returns one of the lesson's measures for the whole run, or the median if it has a value
-// for each user. Times are in seconds.
-func (v *tourist) measure(pane int, text string) float64 {
+// run returns the finished run of a pane.
+func (v *tourist) run(pane int) *experiments.Observation {
 	v.Helper()
-	s := v.source.shown(v.file)[pane]
-	i := slices.IndexFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == text })
-	if i < 0 {
-		v.Fatalf("the lesson does not measure %s", text)
-	}
-	if v.whole[pane] == nil {
+	s := v.shown[pane]
+	if v.whole[s.Name] == nil {
 		seen, err := s.Run(firstRun(v.file))
 		if err != nil {
 			v.Fatal(err)
 		}
-		v.whole[pane] = seen
+		v.whole[s.Name] = seen
+	}
+	return v.whole[s.Name]
+}
+
+// measure returns one of the lesson's measures for the whole run, or the median if it has a value
+// for each user. Times are in seconds.
+func (v *tourist) measure(pane int, text string) float64 {
+	v.Helper()
+	s := v.shown[pane]
+	i := slices.IndexFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == text })
+	if i < 0 {
+		v.Fatalf("the lesson does not measure %s", text)
 	}
 	var values []float64
-	for field := range strings.SplitSeq(report.Decimal(s.Evaluate(s.Measures[i], v.whole[pane])), " ") {
+	for field := range strings.SplitSeq(report.Decimal(s.Evaluate(s.Measures[i], v.run(pane))), " ") {
 		value, err := strconv.ParseFloat(field, 64)
 		if err != nil {
 			v.Fatalf("%s: %v", text, err)

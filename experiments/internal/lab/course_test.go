@@ -61,16 +61,25 @@ func TestEveryLessonOfTheCourseHasItsTourAndItsMeasure(t *testing.T) {
 	for _, name := range course.Lessons {
 		s := lesson(t, name)
 		o, last := s.survey(), Instant(0)
-		if len(o.Stops) < 3 || len(o.Stops) > 6 || o.Charts[0].Measure != main[name] {
+		most := 6
+		if name == "base" { // it stands in for a whole lecture
+			most = 12
+		}
+		if len(o.Stops) < 3 || len(o.Stops) > most || o.Charts[0].Measure != main[name] {
 			t.Errorf("%s has %d moments, and the main curve %s", name, len(o.Stops), o.Charts[0].Measure)
 		}
+		tour := course.TourOf(s.file.Tree)
 		for i, stop := range o.Stops {
+			if !slices.Equal(tour[i].Show, s.source.Shown) { // time goes on only within the same runs
+				s.show(tour[i].Show...)
+				last = 0
+			}
 			if stop.At <= last {
 				t.Errorf("%s: moment %d comes at %d, and the one before at %d", name, i+1, stop.At, last)
 			}
 			last = stop.At
 			if stop.Requests != nil {
-				wantChineseHops(t, s.follow(stop, course.TourOf(s.file.Tree)[i].Open))
+				wantChineseHops(t, s.follow(stop, tour[i].Open))
 			}
 		}
 		for _, c := range o.Charts {

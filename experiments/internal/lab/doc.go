@@ -45,9 +45,16 @@
 //     report make all runs again.
 //   - The answer to a lesson's question comes at once. It is taken back if the runs of the
 //     unchanged scenario do not meet its expectations.
-//   - A tour needs the variants that it was written for, and Play pauses at its moments too. That
-//     of a shipped lesson rests while its runs are changed. That of the user's own scenario goes
-//     on, with a remark.
+//   - A tour goes on from the variants that the lab shows first, and from those of any of its stops.
+//     The survey then also runs the others that it shows, so its stops are the same for all of these.
+//     Play pauses at the stops of the variants on screen, but does not enter a tour that begins
+//     with others. The tour of a shipped lesson rests while its runs are changed. That of the user's
+//     own scenario goes on, with a remark.
+//   - A variant that a tour defines has one run, with the seed of the study, and is in no number
+//     or digest. Clicks cannot change it. If one is wrong, the stops that show any of them are
+//     skipped, and the page says why.
+//   - A key that a stop watches has its last three acknowledged writes. One is called gone if no
+//     replica and no hint has its value, and every copy is in the picture.
 //   - A request that a stop follows has the messages of its cause, and the replies to its calls.
 //     What a timer or a batch sends for it later is not among them. Each pane ends at its own
 //     answer, and the clock shows the later one.

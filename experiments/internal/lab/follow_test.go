@@ -139,7 +139,7 @@ func wantChineseHops(t *testing.T, replays []*Replay) {
 
 func TestAReadRepairShowsTheValueThatItReplaces(t *testing.T) {
 	s := lesson(t, "base")
-	r := s.follow(s.survey().Stops[4], "")[0]
+	r := s.follow(s.survey().Stops[7], "")[0]
 	changed := slices.DeleteFunc(r.Stills[len(r.Stills)-1].Scene.Boxes, func(b Box) bool { return b.Former == "" })
 	if len(changed) != 1 || changed[0].Former != r.Operation.Value || changed[0].Stale {
 		t.Errorf("after the stale answer %s these have changed: %+v", r.Operation.Value, changed)

@@ -43,7 +43,7 @@ type Check struct {
 // historyOf returns the first history that the scenario draws of a finished run. It is nil if there
 // is none, or if it is too large.
 func historyOf(file *experiments.File, seen *experiments.Observation) *History {
-	variant := firstOf(file, []string{seen.Scenario.Name}) // the run has the series of the lab's curves instead
+	variant := firstOf(file.Variants, []string{seen.Scenario.Name}) // the run has the series of the lab's curves instead
 	i := slices.IndexFunc(file.Figures, func(f experiments.Figure) bool {
 		return f.Kind == experiments.FigureHistory && f.Shows(seen.Scenario.Name)
 	})

@@ -49,7 +49,7 @@ func (s Source) labels(file *experiments.File, reg *experiments.Registry) Labels
 	}
 	paths, original := differingPaths(opened.Variants), course.LabelsOf(opened.Tree)
 	for _, now := range file.Variants {
-		then := firstOf(opened, []string{now.Name})
+		then := firstOf(opened.Variants, []string{now.Name})
 		if then == nil || labels.Variants[now.Name].English != original.Variants[now.Name] {
 			continue
 		}

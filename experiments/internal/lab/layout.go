@@ -32,8 +32,15 @@ type Box struct {
 	Stale    bool     `json:"stale"`  // one of them is
 	Former   string   `json:"former"` // its value before a followed request, if that has changed
 	Parts    []Part   `json:"parts"`
+	Hints    []Hint   `json:"hints"` // that it keeps of the key
 
 	first nodes.ID
+}
+
+// Hint is a write that waits for a replica.
+type Hint struct {
+	For   string `json:"for"` // the name of that machine
+	Value string `json:"value"`
 }
 
 // Part is a component of a machine, such as a disk.
@@ -215,8 +222,11 @@ func (l *layout) addMachine(n *nodes.Node, m glance.Machine) {
 			disk, _ := strconv.ParseInt(strings.TrimPrefix(p.Name, "disk"), 10, 64)
 			b.Parts = append(b.Parts, Part{p.Name, p.State, l.translated(p.State), disk})
 		}
+		for _, h := range m.Hints {
+			b.Hints = append(b.Hints, Hint{l.world.MachineName(h.For), h.Value})
+		}
 	} else {
-		if b.Note, b.Parts = (Text{}), nil; b.Role.English != m.Role {
+		if b.Note, b.Parts, b.Hints = (Text{}), nil, nil; b.Role.English != m.Role {
 			b.Role = Text{}
 		}
 	}

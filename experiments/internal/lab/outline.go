@@ -20,12 +20,14 @@ type Outline struct {
 	Question  *Question       `json:"question"`
 	Challenge *Challenge      `json:"challenge"`
 	Tour      []Moment        `json:"tour"`
-	Changed   bool            `json:"changed"` // the runs are not those of the text as it was opened
+	Toured    bool            `json:"toured"`   // the tour can go on from the variants on screen
+	TourFlaw  Text            `json:"tourFlaw"` // what is wrong with the variants that the tour defines
+	Changed   bool            `json:"changed"`  // the runs are not those of the text as it was opened
 	Warnings  []language.Both `json:"warnings"`
 	Seed      string          `json:"seed"` // a number of JSON would lose its last digits
 	Variants  []string        `json:"variants"`
 	Shown     []string        `json:"shown"`
-	Usual     []string        `json:"usual"`    // the variants that the lab shows first, which the tour is about
+	Usual     []string        `json:"usual"`    // the variants that the lab shows first
 	Openable  []string        `json:"openable"` // the systems on screen
 	Open      string          `json:"open"`     // the one that is shown first; empty: the call graph
 	End       Instant         `json:"end"`
@@ -67,20 +69,25 @@ func labelled(sliders []steer.Slider) (all []Slider) {
 	return all
 }
 
-func outline(file *experiments.File, shown []*experiments.Scenario, reg *experiments.Registry) Outline {
+func outline(r *repertoire, shown []*experiments.Scenario, reg *experiments.Registry) Outline {
+	file := r.file
 	o := Outline{
 		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: language.AllBoth(file.Warnings),
 		Seed: strconv.FormatUint(file.Study.Seed, 10), End: end(shown), Sites: shown[0].SiteNames(), Systems: askable(shown[0]),
 		Bucket: max(1, Instant(shown[0].Window.Bucket().Microseconds())),
 	}
-	o.Variants, o.Shown = names(file.Variants), names(shown)
+	o.Variants, o.Shown = names(slices.Concat(file.Variants, r.onlyOfTour(shown))), names(shown)
 	for _, v := range shown {
 		for i := range v.Systems {
 			o.Openable = words.Once(o.Openable, v.Systems[i].Name)
 		}
 	}
-	for _, m := range course.TourOf(file.Tree) {
-		o.Tour = append(o.Tour, Moment{Translated(m.Say), m.Variant, m.Open, m.Point})
+	for _, m := range r.tour {
+		o.Tour = append(o.Tour, Moment{Translated(m.Say), m.Show, m.Variant, m.Open, m.Point, m.Key})
+	}
+	o.Toured = r.isToured(shown)
+	if r.flaw != nil {
+		o.TourFlaw = firstProblem(r.flaw)
 	}
 	for _, l := range shown[0].Loads {
 		if steer.ByHand(l.Name) && len(l.Script) > 0 {

@@ -13,6 +13,8 @@ type Session struct {
 	registry *experiments.Registry
 	source   Source
 	file     *experiments.File
+	shown    []*experiments.Scenario
+	tourOnly bool // one of them exists only for the tour
 	panes    []*pane
 	now, end Instant
 	stepSize stepSize
@@ -21,18 +23,22 @@ type Session struct {
 // NewSession returns a session without a scenario.
 func NewSession(reg *experiments.Registry) *Session { return &Session{registry: reg} }
 
-var errNotOpen = errors.New("no scenario is open")
+var (
+	errNotOpen  = errors.New("no scenario is open")
+	errTourOnly = errors.New("a variant on screen exists only for the tour: choose another one to change the run")
+)
 
 // Open begins the runs of a scenario. If that is wrong, the runs that there were stay.
 func (s *Session) Open(source Source) (Outline, error) {
-	file, err := source.runnable(s.registry)
+	r, err := source.repertoire(s.registry)
 	if err != nil {
 		return Outline{}, err
 	}
-	shown := source.shown(file)
+	file, shown := r.file, r.shown(source)
 	s.source, s.file, s.end = source, file, end(shown)
+	s.shown, s.tourOnly = shown, len(r.onlyOfTour(shown)) > 0
 	s.rewind()
-	o := outline(file, shown, s.registry)
+	o := outline(r, shown, s.registry)
 	o.Labels = source.labels(file, s.registry)
 	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
 	if first := s.panes[0]; !isConnected(first.calls) && !shown[0].Computed() { // a graph would show little
@@ -50,7 +56,7 @@ func (s *Session) rewind() {
 		p.world.Engine.Close()
 	}
 	s.panes, s.now, s.stepSize = nil, 0, newStride(s.end)
-	for _, variant := range s.source.shown(s.file) {
+	for _, variant := range s.shown {
 		s.panes = append(s.panes, newPane(variant, firstRun(s.file), s.registry))
 	}
 }
@@ -66,6 +72,7 @@ type Move struct {
 // Frame is the runs at an instant.
 type Frame struct {
 	Now    Instant `json:"now"`
+	Key    uint64  `json:"key"`    // whose copies the scenes have
 	Behind bool    `json:"behind"` // the move is not complete: ask for it again
 	Scenes []Scene `json:"scenes"`
 }
@@ -139,6 +146,9 @@ func (s *Session) Act(a steer.Action) (Edit, error) {
 	if s.file == nil {
 		return Edit{}, errNotOpen
 	}
+	if s.tourOnly {
+		return Edit{}, errTourOnly
+	}
 	var worlds []*experiments.World
 	for _, p := range s.panes {
 		worlds = append(worlds, p.world)
@@ -167,7 +177,7 @@ func (s *Session) events() (sum uint64) {
 func (s *Session) waits() bool { return slices.ContainsFunc(s.panes, (*pane).waits) }
 
 func (s *Session) frame(m Move, behind bool) Frame {
-	f := Frame{Now: s.now, Behind: behind}
+	f := Frame{Now: s.now, Key: m.Key, Behind: behind}
 	for _, p := range s.panes {
 		f.Scenes = append(f.Scenes, p.scene(m, behind))
 	}

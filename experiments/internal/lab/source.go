@@ -49,20 +49,24 @@ func (s Source) runnable(reg *experiments.Registry) (*experiments.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(file.Variants, func(v *experiments.Scenario) bool { return v.Memory() > memoryMax }) {
-		return nil, errors.New("this scenario needs more memory than a browser gives: shorten it, or use nines run")
-	}
-	return file, nil
+	return file, checkMemory(file)
 }
 
-// shown returns the variants that are on screen.
+func checkMemory(file *experiments.File) error {
+	if slices.ContainsFunc(file.Variants, func(v *experiments.Scenario) bool { return v.Memory() > memoryMax }) {
+		return errors.New("this scenario needs more memory than a browser gives: shorten it, or use nines run")
+	}
+	return nil
+}
+
+// shown returns the variants of the study that are on screen.
 func (s Source) shown(file *experiments.File) []*experiments.Scenario {
-	if chosen := firstOf(file, s.Shown); chosen != nil {
+	if chosen := firstOf(file.Variants, s.Shown); chosen != nil {
 		return chosen
 	}
 	var names []string
 	if q := course.QuestionOf(file); q != nil {
-		if asked := firstOf(file, q.Variants); asked != nil {
+		if asked := firstOf(file.Variants, q.Variants); asked != nil {
 			return asked
 		}
 	}
@@ -72,22 +76,19 @@ func (s Source) shown(file *experiments.File) []*experiments.Scenario {
 	for _, v := range file.Variants {
 		names = append(names, v.Name)
 	}
-	return firstOf(file, names)
+	return firstOf(file.Variants, names)
 }
 
 // firstOf returns the first variants among some names, as many as there are panes.
-func firstOf(file *experiments.File, names []string) (variants []*experiments.Scenario) {
+func firstOf(all []*experiments.Scenario, names []string) (variants []*experiments.Scenario) {
 	for _, name := range names {
-		i := slices.IndexFunc(file.Variants, func(v *experiments.Scenario) bool { return v.Name == name })
-		if i >= 0 && len(variants) < panesMax && !slices.Contains(variants, file.Variants[i]) {
-			variants = append(variants, file.Variants[i])
+		i := slices.IndexFunc(all, func(v *experiments.Scenario) bool { return v.Name == name })
+		if i >= 0 && len(variants) < course.PanesMax && !slices.Contains(variants, all[i]) {
+			variants = append(variants, all[i])
 		}
 	}
 	return variants
 }
-
-// panesMax is how many variants stand side by side.
-const panesMax = 2
 
 // firstRun is the replication that the lab shows.
 func firstRun(file *experiments.File) sim.Options { return sim.Options{Seed: file.Study.Seed} }

@@ -52,7 +52,8 @@ type survey struct {
 	file     *experiments.File
 	tour     []course.Moment
 	measures []experiments.Expression
-	runs     []*surveyed
+	runs     []*surveyed // those on screen, and then the others that the tour shows
+	panes    int         // how many are on screen
 }
 
 // surveyed is a run with the series of its curves.
@@ -64,18 +65,22 @@ type surveyed struct {
 // Survey makes the runs that are on screen to their end. On the way it tells what it
 // knows so far.
 func Survey(source Source, reg *experiments.Registry, tell func(Overview)) (Overview, error) {
-	file, err := source.runnable(reg)
+	repertoire, err := source.repertoire(reg)
 	if err != nil {
 		return Overview{}, err
 	}
-	shown := source.shown(file)
-	s := &survey{file: file, tour: course.TourOf(file.Tree), measures: candidates(file, shown, reg)}
-	for _, variant := range shown {
+	file, shown := repertoire.file, repertoire.shown(source)
+	s := &survey{file: file, measures: candidates(file, shown, reg), panes: len(shown)}
+	variants := shown
+	if repertoire.isToured(shown) {
+		s.tour, variants = repertoire.tour, repertoire.toured(shown)
+	}
+	for _, variant := range variants {
 		r := s.start(*variant, reg)
 		defer r.world.Engine.Close()
 		s.runs = append(s.runs, r)
 	}
-	last := end(shown)
+	last := end(variants)
 	// A look at a run costs as much as it has operations. So the looks get rarer as it grows.
 	// The first comes early, because a tour waits for it, and events that move real bytes are slow.
 	for now, step, look := Instant(0), newStride(last), uint64(eventsPerCall/8); now < last; {
@@ -103,8 +108,8 @@ func (s *survey) start(scenario experiments.Scenario, reg *experiments.Registry)
 			r.wait = max(r.wait, l.Deadline)
 		}
 	}
-	follows := slices.ContainsFunc(s.tour, func(m course.Moment) bool { return m.Follow != nil })
-	scenario.Series, scenario.Traced = nil, follows && !scenario.Long()
+	needsOperations := slices.ContainsFunc(s.tour, func(m course.Moment) bool { return m.Follow != nil || m.Key != nil })
+	scenario.Series, scenario.Traced = nil, needsOperations && !scenario.Long()
 	for _, e := range s.measures {
 		if fits(&scenario, e, reg) {
 			scenario.Series = append(scenario.Series, experiments.Series{Name: e.Text, Expression: e, Bucket: scenario.Window.Bucket()})
@@ -123,18 +128,21 @@ func (s *survey) overview(over bool) (o Overview) {
 	var all []*experiments.Observation
 	for _, r := range s.runs {
 		all = append(all, observe(r.world))
-		o.Records = append(o.Records, s.record(all[len(all)-1], over))
+	}
+	shown := all[:s.panes]
+	for _, seen := range shown {
+		o.Records = append(o.Records, s.record(seen, over))
 	}
 	for _, e := range measures {
-		c := Chart{Measure: e.Text, Title: titleOf(s.file, e), Unit: unitOf(e), Lines: make([][]Point, len(all))}
-		for i, r := range s.runs {
+		c := Chart{Measure: e.Text, Title: titleOf(s.file, e), Unit: unitOf(e), Lines: make([][]Point, len(shown))}
+		for i, r := range s.runs[:s.panes] {
 			series := r.world.Scenario.Series
 			if j := slices.IndexFunc(series, func(x experiments.Series) bool { return x.Name == e.Text }); j >= 0 && all[i] != nil && (over || isEarly(e)) {
 				c.Lines[i] = line(series[j], all[i], r.wait)
 			}
 		}
 		if over {
-			c.sum(e, all)
+			c.sum(e, shown)
 		}
 		o.Charts = append(o.Charts, c)
 	}

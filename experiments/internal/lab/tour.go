@@ -12,9 +12,11 @@ import (
 // Moment is a course.Moment, as far as it is known before the run.
 type Moment struct {
 	Say     Text     `json:"say"`
+	Show    []string `json:"show"`
 	Variant string   `json:"variant"`
 	Open    string   `json:"open"`
 	Point   []string `json:"point"`
+	Key     *uint64  `json:"key"`
 }
 
 // Stop is when a moment of a tour comes.
@@ -25,54 +27,89 @@ type Stop struct {
 	// Requests has the request that the stop follows in each pane, or nil for a pane without one.
 	// It is empty if the stop follows none. At is then the end of the last one.
 	Requests []*Request `json:"requests"`
+
+	Writes []Writes `json:"writes"` // by pane, if the stop watches a key
 }
 
 // pointedMax is how many machines can be pointed at.
 const pointedMax = 12
 
-// stops finds the moments of a tour in the runs on screen. While these go on, it ends before
-// the first moment that has not come yet.
+// stops finds the moments of a tour in the runs of the variants that they show. While these go on,
+// it ends before the first moment that has not come yet.
 func stops(tour []course.Moment, runs []*experiments.Observation, over bool) (all []Stop) {
-	var since sim.Time // when what the last moment is tied to began or ended
-	var last sim.Time
-	for _, seen := range runs {
-		if seen == nil {
-			return nil
-		}
-		last = max(last, seen.Scenario.Window.End())
+	if slices.Contains(runs, nil) {
+		return nil
 	}
-	for _, m := range tour {
-		stop := Stop{At: -1}
-		for _, seen := range runs {
-			if m.Variant != "" && m.Variant != seen.Scenario.Name {
-				continue
-			}
-			at, machines, found := find(m, seen, since)
-			if !found && !over {
-				return all // the next run may have it, but this one comes first
-			}
-			if found {
-				paused := at.Add(m.Shift)
-				if since = at; m.At == "" {
-					since = paused // so a tour can skip early events
-				}
-				if paused >= 0 && paused <= last {
-					stop.At = instantOf(paused)
-				}
-				for _, id := range machines[:min(len(machines), pointedMax)] {
-					stop.Machines = append(stop.Machines, seen.Machines[id])
-				}
-				break
+	var since sim.Time // when what the last moment is tied to began or ended
+	for i, m := range tour {
+		if i > 0 && !slices.Equal(m.Show, tour[i-1].Show) {
+			since = 0
+		}
+		shown := runsOf(m.Show, runs)
+		stop, known := timedStop(m, shown, &since, over)
+		switch {
+		case stop.At < 0:
+		case m.Follow != nil:
+			stop = followingStop(m, shown, stop.At.time(), over)
+			known = over || stop.At >= 0
+		case m.Key != nil:
+			for _, seen := range shown {
+				stop.Writes = append(stop.Writes, writesUntil(stop.At.time(), m, seen))
+				known = known && (over || seen.End >= stop.At.time())
 			}
 		}
-		if m.Follow != nil && stop.At >= 0 {
-			if stop = followingStop(m, runs, stop.At.time(), over); stop.At < 0 && !over {
-				return all
-			}
+		if !known {
+			return all
 		}
 		all = append(all, stop)
 	}
 	return all
+}
+
+// runsOf returns the runs of some variants, or nil if one is missing.
+func runsOf(variants []string, runs []*experiments.Observation) (chosen []*experiments.Observation) {
+	for _, name := range variants {
+		i := slices.IndexFunc(runs, func(seen *experiments.Observation) bool { return seen.Scenario.Name == name })
+		if i < 0 {
+			return nil
+		}
+		chosen = append(chosen, runs[i])
+	}
+	return chosen
+}
+
+// timedStop returns the stop at the time that a moment names, and moves since to what that is tied to.
+func timedStop(m course.Moment, shown []*experiments.Observation, since *sim.Time, over bool) (stop Stop, known bool) {
+	var last sim.Time
+	for _, seen := range shown {
+		last = max(last, seen.Scenario.Window.End())
+	}
+	stop.At = -1
+	for _, seen := range shown {
+		if m.Variant != "" && m.Variant != seen.Scenario.Name {
+			continue
+		}
+		at, machines, found := find(m, seen, *since)
+		if !found && !over {
+			return stop, false // the next run may have it, but this one comes first
+		}
+		if !found {
+			continue
+		}
+		paused := at.Add(m.Shift)
+		*since = at
+		if m.At == "" {
+			*since = paused // so a tour can skip early events
+		}
+		if paused >= 0 && paused <= last {
+			stop.At = instantOf(paused)
+		}
+		for _, id := range machines[:min(len(machines), pointedMax)] {
+			stop.Machines = append(stop.Machines, seen.Machines[id])
+		}
+		break
+	}
+	return stop, true
 }
 
 // find returns the first time, from an instant on, at which a run has what a moment is tied to.

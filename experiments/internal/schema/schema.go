@@ -57,7 +57,7 @@ func (b *builder) scenario() node {
 		"figures":   listOf(withMeasures(b.part("figures", nil))),
 		"labels":    b.part("labels", nil),
 		"question":  b.part("question", nil),
-		"tour":      listOf(b.part("tour", keys{"follow": b.part("follow", nil)})),
+		"tour":      listOf(b.part("tour", keys{"follow": b.part("follow", nil), "define": named(changes)})),
 		"challenge": b.part("challenge", keys{"trials": named(changes), "may": {Others: encode(node{Properties: keys{"from": {}, "to": {}}, Others: closed(nil).Others})}}),
 	})
 	// Only a scenario that defines products may name a kind that the registry lacks.

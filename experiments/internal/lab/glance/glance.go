@@ -18,6 +18,7 @@ type Machine struct {
 	Value string // under the key, as a history prints it; "" if there is none; "✓" for a file without one
 	Note  string // about 14 characters, or ""
 	Parts []Part
+	Hints []view.Hint
 
 	Version [3]int64 // of the copy, as view.View has it
 }
@@ -52,7 +53,7 @@ func At(w *experiments.World, id nodes.ID, key uint64) Machine {
 	if v.Role == "" && v.Leads {
 		v.Role = "leader"
 	}
-	return Machine{cmp.Or(v.Role, "server"), v.Leads, v.Copy, v.Value, v.Note, v.Parts, v.Version}
+	return Machine{cmp.Or(v.Role, "server"), v.Leads, v.Copy, v.Value, v.Note, v.Parts, v.Hints, v.Version}
 }
 
 // systemOf returns the system that the name of a machine begins with, or nil.

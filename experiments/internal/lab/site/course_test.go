@@ -28,7 +28,7 @@ func (b *tab) atMoment(number int) int {
 }
 
 func TestTours(t *testing.T) {
-	names := []string{"cap"}
+	names := []string{"cap", "base"}
 	if os.Getenv("NINES_LONG") != "" {
 		names = course.Lessons
 	}
@@ -53,7 +53,7 @@ func (b *tab) takeTour(name string) {
 	for number, count := 1, 1; number <= count; number++ {
 		b.press("#next")
 		count = b.atMoment(number)
-		if !ask[bool](b, `[...document.querySelectorAll(".pointed, .outcome")].some((e) => e.checkVisibility()) && !text("#caption").includes("Not in the picture")`) {
+		if !ask[bool](b, `[...document.querySelectorAll(".pointed, .outcome, .writes li")].some((e) => e.checkVisibility()) && !text("#caption").includes("Not in the picture")`) {
 			b.Errorf("moment %d points at what is not there", number)
 		}
 		b.lookEverywhere(fmt.Sprintf("%s-%d", name, number))

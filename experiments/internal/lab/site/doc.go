@@ -14,6 +14,7 @@
 //	record.js   faults, events, verdicts and witnesses
 //	tour.js     the moments at which a run pauses; spotlight.js dims what they do not discuss
 //	replay.js   the timing of a request that a stop follows; request.js tells its steps and its answer
+//	watch.js    the writes to a key that a stop watches, and the values that have changed
 //	labels.js   the words for the names of variants and loads
 //	year.js     what a fault costs in a year, where a tour points at that
 //	editor.js   the text of the scenario, and its errors; controls.js writes single values

@@ -65,6 +65,7 @@ export class Flights {
     pen.scale(devicePixelRatio, devicePixelRatio);
     pen.translate(-frame.x, -frame.y);
     const style = getComputedStyle(this.canvas);
+    const isPointedAt = this.canvas.classList.contains("pointed");
     for (const { from, to, fate, way, since, followed } of this.#flights) {
       const done = since ? (performance.now() - since) / flightTime : way;
       if (done > 1 || !from?.isConnected || !to?.isConnected) continue;
@@ -74,7 +75,7 @@ export class Flights {
       const isLost = reached < done;
       const colour = from.matches(".client") || to.matches(".client") ? "--client" : "--link";
       pen.strokeStyle = pen.fillStyle = style.getPropertyValue(isLost ? "--bad" : colour);
-      [pen.globalAlpha, pen.lineWidth] = followed ? [1, 2] : [0.3, 1.5];
+      [pen.globalAlpha, pen.lineWidth] = followed || isPointedAt ? [1, 2] : [0.3, 1.5];
       stroke(pen, pointsUpTo(arc, reached));
       [pen.globalAlpha, pen.lineWidth] = [1, 3];
       if (isLost) drawCross(pen, pointOn(arc, reached));

@@ -110,7 +110,7 @@ async function adopt(move, edit = null, sameUntil = 0) {
   Object.assign(state, { running: source.text, shown: state.outline?.shown ?? [], textError: null, frame: null });
   if (!state.outline) return render(); // the designer makes no runs
   const reached = player.reach(move); // the engine works on the picture while the page is laid out
-  runs.follow({ ...source, shown: state.shown }, sameUntil);
+  runs.follow({ ...source, shown: state.shown }, sameUntil, state.outline.toured);
   if (editor.text !== source.text) invalidate(); // typing came between
   await reached;
 }
@@ -181,6 +181,17 @@ function rewrite(text, shown = state.shown) {
     editor.write(text);
     state.shown = shown;
     return adopt({ to: 0 });
+  });
+}
+
+/**
+ * choose puts other variants on screen, at the same instant.
+ * @param {string[]} shown
+ */
+function choose(shown) {
+  player.enqueueRestart((to) => {
+    state.shown = shown;
+    return adopt({ to }, state.edit);
   });
 }
 
@@ -302,7 +313,7 @@ function show(frame) {
   state.frame = frame;
   useLabels(state.outline);
   const isAboutToRun = editor.text !== state.running && !state.textError;
-  panes.show(state.outline, frame, { ...runs.overview, growing: runs.surveying || isAboutToRun }, player);
+  panes.show(state.outline, frame, { ...runs.overview, growing: runs.surveying || isAboutToRun }, player, tour.watchIn(state.outline, frame));
   tour.show(state.outline, runs.overview.stops ?? [], isShipped());
   if (tour.destination !== state.stop) {
     state.stop = tour.destination;
@@ -343,13 +354,14 @@ const usual = own || (lessons.find(({ name }) => name === config.scenario?.name)
 const player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
 const tour = new Tour(player, {
   restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []),
+  choose,
   search: () => (runs.surveying || state.textError ? render() : runs.follow()),
   finish: () => course.finish(),
   verdict: () => course.verdict,
   nextLesson,
 });
 listenToRemote(tour);
-const panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.enqueueRestart((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
+const panes = new Panes({ act, look: (system) => player.look(system), choose });
 const typed = () => {
   dismiss();
   invalidate();

@@ -128,7 +128,8 @@ const english = `(() => {
 	if ($(".designing")) names.push(text("#palette, .says, #form code, #form option"), "WAL CPU balancer leader yield");
 	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
 	const keys = $("#text").value.match(/(?<=[{,]\s*)[a-z-]+(?=:)/g) ?? []; // a task may quote them
-	const known = new Set([data, ...keys, ...names, "nines English YAML RAID DNS Web NameNode DataNode Raft CAP Map sweep review disk min fencing PgUp PgDn"].join(" ").match(/[A-Za-z]{3,}/g));
+	const acronym = $("#lessons").value === "base" ? "BASE Basically Available Soft state Eventually consistent" : ""; // its letters are English
+	const known = new Set([data, ...keys, ...names, acronym, "nines English YAML RAID DNS Web NameNode DataNode Raft CAP Map sweep review disk min fencing PgUp PgDn"].join(" ").match(/[A-Za-z]{3,}/g));
 	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
 })()`
 

@@ -9,9 +9,11 @@ import { RecordView } from "./record.js";
 import { showRequest } from "./request.js";
 import { SceneView } from "./scene.js";
 import { pick, say } from "./texts.js";
+import { showWrites, withFormerValues } from "./watch.js";
 /** @import { Position } from "./player.js" */
 /** @import { Action, Frame, Outline, Overview } from "./protocol.js" */
 /** @import { Playback } from "./replay.js" */
+/** @import { Watch } from "./watch.js" */
 
 const sampledFrom = 0.1; // the speed from which a message takes less than a frame
 
@@ -23,13 +25,13 @@ export class Panes {
     this.look = look;
   }
 
-  /** @param {Outline} outline @param {Frame} frame @param {Overview} overview @param {Position} position */
-  show({ variants, shown, openable, question, changed }, frame, overview, position) {
+  /** @param {Outline} outline @param {Frame} frame @param {Overview} overview @param {Position} position @param {Watch | null} watch */
+  show({ variants, shown, openable, question, changed }, frame, overview, position, watch) {
     const panes = keep(byId("panes"), frame.scenes, (_, i) => String(i), () => this.#make());
-    const scenes = frame.scenes.map((scene, i) => position.playbacks[i]?.scene ?? scene);
+    const scenes = frame.scenes.map((scene, i) => position.playbacks[i]?.scene ?? (watch ? withFormerValues(frame, i, watch) : scene));
     const all = scenes.flatMap((scene) => scene.panels ?? []);
     panes.forEach((pane, i) => {
-      const { choosers, meaning, back, scene, graph, flights, request, panels, record, notes } = pane.views;
+      const { choosers, meaning, back, scene, graph, flights, request, writes, panels, record, notes } = pane.views;
       // A single pane offers the second one.
       const places = variants.length < 2 ? [] : panes.length === 1 ? [0, 1] : [i];
       keep(choosers, places, String, (place) => element("label", sample(place), " ", element("select"))).forEach((label, j) => this.#offer(label, places[j], variants, shown));
@@ -40,9 +42,12 @@ export class Panes {
       const playback = position.playbacks[i] ?? null;
       pane.classList.toggle("following", playback !== null);
       showRequest(request, playback);
+      pane.classList.toggle("watching", watch !== null);
+      showWrites(writes, watch, i, scenes[i], position);
       const messages = scene.show(scenes[i], position);
       graph.show(scenes[i].graph);
       if (playback) flights.follow(followed(scenes[i].graph ? graph.picture : scene.sites, playback));
+      else if (watch && !position.playing) flights.show(messages.filter(({ fate }) => fate === "flying"), false); // the last to end would seem to be about the key
       else flights.show(messages, position.playing && position.speed >= sampledFrom);
       showPanels(panels, scenes[i].panels ?? [], all, this.act);
       record.show(scenes[i], overview.records[i], position);
@@ -61,12 +66,12 @@ export class Panes {
     // The button that was pressed goes away, so the keyboard's place moves to one that stays.
     const graph = new GraphView((system) => this.look(system).then(() => back.focus({ preventScroll: true })));
     back.onclick = () => this.look("").then(() => graph.picture.querySelector("button")?.focus({ preventScroll: true }));
-    const [flights, request] = [new Flights(element("canvas")), element("div.request")];
+    const [flights, request, writes] = [new Flights(element("canvas")), element("div.request"), element("div.writes")];
     flights.canvas.dataset.name = "messages";
     const head = element("div.head", choosers, back, meaning, scene.links);
-    const pane = element("section.pane", head, scene.sites, graph.picture, request, panels, record.history.figure, record.latest, flights.canvas);
+    const pane = element("section.pane", head, scene.sites, graph.picture, request, writes, panels, record.history.figure, record.latest, flights.canvas);
     const notes = element("section.record", element("h2"), record.hand, record.own, record.verdicts, record.events, scene.messages);
-    return Object.assign(pane, { views: { choosers, meaning, back, scene, graph, flights, request, panels, record, notes } });
+    return Object.assign(pane, { views: { choosers, meaning, back, scene, graph, flights, request, writes, panels, record, notes } });
   }
 
   /** @param {Element} label @param {number} place @param {string[]} variants @param {string[]} shown */

@@ -91,6 +91,22 @@ export class Player {
     return this.key;
   }
 
+  /** @param {number} key whose copies the next frames have */
+  showKey(key) {
+    [this.key, byId("key").value] = [key, String(key)];
+  }
+
+  /**
+   * peek makes the frame of an instant without showing it. Another move must follow.
+   * @param {number} to @param {(frame: Frame) => void} take
+   */
+  peek(to, take) {
+    this.enqueue(async () => {
+      const frame = await this.#move({ to }, "seek");
+      if (!frame.behind) take(frame);
+    });
+  }
+
   /** @param {string} system */
   look(system) {
     this.open = system;

@@ -21,9 +21,10 @@ export type Question = { ask: Text; choices: Text[]; answer: number; because: Te
 export type Challenge = { task: Text; variant: string; goals: List<Goal>; controls: List<Slider> };
 export type Goal = { trial: string; text: string; words: Text };
 export type Slider = { path: string; label: Text; values: List<string>; index: number; text: string };
-export type Moment = { say: Text; variant: string; open: string; point: List<string> };
+export type Moment = { say: Text; show: string[]; variant: string; open: string; point: List<string>; key: number | null };
 export type Outline = {
   title: Text; lesson: Text; question: Question | null; challenge: Challenge | null; tour: List<Moment>; changed: boolean; warnings: List<Text>;
+  toured: boolean; tourFlaw: Text;
   seed: string; variants: string[]; shown: string[]; usual: string[]; openable: string[]; open: string; end: number; bucket: number;
   sites: List<string>; systems: List<string>; sliders: List<Slider>; key: number | null; labels: Labels;
 };
@@ -37,8 +38,9 @@ export type Edit = { text: string; line: number; at: number; note: Text };
 export type Move = { to: number; key?: number; open?: string; settle?: boolean };
 
 export type Part = { name: string; state: string; says: Text; disk: number };
+export type Hint = { for: string; value: string };
 export type Box = {
-  name: string; site: number; system: string; client: boolean; machines: string[];
+  name: string; site: number; system: string; client: boolean; machines: string[]; hints: List<Hint>;
   count: number; down: number; paused: number; slow: number; isolated: boolean;
   role: Text; leads: boolean; note: Text; values: List<string>; stale: boolean; former: string; parts: List<Part>;
 };
@@ -68,7 +70,7 @@ export type Scene = {
   graph: Graph | null; sites: List<string>; boxes: List<Box>; differ: boolean; panels: List<Panel>;
   links: List<Link>; messages: List<Message>; operations: List<Operation>; violation: Verdict | null;
 };
-export type Frame = { now: number; behind: boolean; scenes: Scene[] };
+export type Frame = { now: number; key: number; behind: boolean; scenes: Scene[] };
 
 export type Scale = "share" | "seconds" | "number";
 export type Point = { from: number; to: number; value: number };
@@ -78,7 +80,9 @@ export type HistoryBar = { from: number; to: number; label: Text; failed: boolea
 export type RunHistory = { lanes: { user: Text; bars: HistoryBar[] }[]; checks: { says: Text; violated: boolean; marked: boolean }[]; mark: Text };
 export type RunRecord = { history?: RunHistory | null; faults?: List<Happening>; events?: List<Happening>; verdicts?: List<Verdict>; totals?: List<{ title: Text; unit: Scale; value: number }> };
 export type FollowedRequest = { cause: string; key: string; until: number; operation: Operation };
-export type Stop = { at: number; machines: List<string>; requests: List<FollowedRequest | null> };
+export type Write = { at: number; load: string; value: string };
+export type Writes = { last: List<Write>; omitted: number };
+export type Stop = { at: number; machines: List<string>; requests: List<FollowedRequest | null>; writes: List<Writes> };
 export type Party = { id: string; name: string; client: boolean };
 export type Hop = { from: Party; to: Party; kind: Text; fate: Message["fate"]; sent: number; ended: number };
 export type Replay = {

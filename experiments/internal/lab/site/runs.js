@@ -74,14 +74,18 @@ export class Runs {
   }
 
   // follow works on a scenario. Of the overview that there is, the part that has not changed stays.
-  follow(source = this.#source, sameUntil = 0) {
+  // Stops do not depend on the variants on screen, so the tour need not wait for them again while these are toured.
+  follow(source = this.#source, sameUntil = 0, toured = false) {
     if (!source) return;
     const isOpening = this.overview === nothing;
     if (source.text !== this.#source?.text) {
       this.forget();
       this.overview = { ...until(this.overview, sameUntil), serial: ++this.#serial };
     }
-    if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) this.overview = nothing;
+    if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) {
+      const { stops } = this.overview;
+      this.overview = toured && stops ? { ...until(this.overview, 0), stops, serial: ++this.#serial } : nothing;
+    }
     [this.#source, this.#followed] = [source, true];
     if (!this.outcome && !this.runner.busy) this.#work(() => this.#conclude(source));
     /** @param {Overview} overview of runs that are repeated must not take a tour's stops away */

@@ -23,7 +23,7 @@ export class SceneView {
     const machines = boxes.filter((box) => !box.client);
     this.sites.hidden = scene.graph !== null;
     // Where panels tell the state, many boxes only name the machines, and disks are not shown twice.
-    this.sites.classList.toggle("dense", machines.length > (scene.panels && !this.sites.closest(".following") ? 5 : 10));
+    this.sites.classList.toggle("dense", machines.length > (scene.panels && !this.sites.closest(".following, .watching") ? 5 : 10));
     this.sites.classList.toggle("terse", machines.length > 8 && scene.panels !== null);
     this.sites.classList.toggle("diskless", (scene.panels ?? []).some(({ columns }) => columns?.some(({ disk }) => disk)));
     const nodes = this.#showSites(scene.sites ?? [], boxes, playing);
@@ -106,6 +106,7 @@ export class SceneView {
       ...troubles.map(([count, words]) => count && element("span.trouble", words, box.count > 1 && ` ×${count}`)),
       hasValues && box.values && element(box.stale ? "span.value.stale" : "span.value", box.values.map((value) => value || "–").join(" "), box.stale && element("small", ` ${say("stale")}`)),
       box.former && element("span.former", say("formerValue", box.former)),
+      ...(box.hints ?? []).map((hint) => element("span.kept-hint", say("hintFor", hint.for), " ", element("span.value", hint.value || "–"))),
       element("span.note", pick(box.note)),
       box.parts && element("span.parts", ...box.parts.map((part) => showPart(part))),
     ]);

@@ -5,6 +5,7 @@ import { byId } from "./dom.js";
 // A discussed pane keeps these bright too. Without its name and its faults, nobody could tell why it looks as it does.
 const context = ".choosers, .meaning, .in-force, .machine.troubled, .system.troubled, .severed h3";
 const followed = ".request, .asking, .machine, .system, .site:not(.wide) h3, canvas";
+const watched = ".writes, .sites";
 const edges = ".graph:has(.pointed) > :is(svg, .labels), .pane:has(canvas.pointed) > .sites"; // edges need their ends, and the reverse
 
 let announced = "";
@@ -27,8 +28,9 @@ export function spotlight(stop, shown) {
   const pointed = [...byId("stage").querySelectorAll(".pointed")];
   for (const node of byId("stage").querySelectorAll("[data-dimmed]")) node.removeAttribute("data-dimmed");
   if (stop) {
-    const kept = discussed.flatMap((pane) => [...pane.querySelectorAll(`${context}, ${stop.requests ? followed : edges}`)]);
-    const hasSubject = pointed.length > 0 || stop.requests;
+    const subject = (stop.requests && followed) || (stop.writes && watched);
+    const kept = discussed.flatMap((pane) => [...pane.querySelectorAll(`${context}, ${subject ?? edges}`)]);
+    const hasSubject = pointed.length > 0 || subject;
     const bright = hasSubject ? [...pointed, ...kept] : [...discussed, byId("charts")];
     for (const part of [...panes, byId("charts"), byId("records")]) dimAround(bright, part);
   }

@@ -4,16 +4,20 @@ import { label } from "./labels.js";
 import { spotlight } from "./spotlight.js";
 import { language, pick, say } from "./texts.js";
 /** @import { Player } from "./player.js" */
-/** @import { Lesson, Moment, Outline, Stop } from "./protocol.js" */
+/** @import { Frame, Lesson, Moment, Outline, Stop } from "./protocol.js" */
+/** @import { Watch } from "./watch.js" */
 
 /**
  * @typedef {object} Page
  * @property {() => Promise<void>} restore goes back to the runs that the tour describes
+ * @property {(shown: string[]) => void} choose puts other variants on screen
  * @property {() => void} search goes on with runs that were stopped
  * @property {() => void} finish shows the answer and the challenge
  * @property {() => string} verdict says whether the student's prediction was right; empty without one
  * @property {() => Lesson | undefined} nextLesson
  */
+
+/** @typedef {Watch & {number: number, outline: Outline | null}} WatchOfStop */
 
 export class Tour {
   /** @type {Outline | null} */
@@ -27,6 +31,10 @@ export class Tour {
   #shipped = false; // the scenario is a lesson, and not the viewer's own
   #shown = -1; // the stop whose caption stands
   #dismissed = -1; // the stop at which the viewer has left the tour
+  /** @type {Outline | null} */
+  #replaced = null; // the outline at which other variants were last asked for
+  /** @type {WatchOfStop | null} */
+  #watch = null; // of the last stop that has one
   #finished = false;
   started = false; // the viewer has been in the tour, and may have left it
 
@@ -49,6 +57,7 @@ export class Tour {
     this.#stops = [];
     this.#visited = this.#goal = this.#dismissed = this.#shown = -1;
     this.#wanted = wanted;
+    this.#watch = null;
     this.#finished = this.started = false;
     byId("lab").classList.remove("touring");
   }
@@ -59,7 +68,6 @@ export class Tour {
 
   // destination is the stop at which the tour stands, or to which it is going; otherwise -1.
   get destination() {
-    if (this.#wanted >= 0) return this.#wanted;
     return this.touring ? this.#place() : -1;
   }
 
@@ -74,8 +82,7 @@ export class Tour {
       this.#next();
       return false;
     }
-    let number = direction > 0 ? this.#following() : this.#preceding();
-    if (this.#wanted >= 0) number = this.#wanted + direction;
+    const number = direction > 0 ? this.#following() : this.#preceding();
     const beginsAgain = direction > 0 && number === 0 && (this.#finished || this.#place() >= 0);
     if (beginsAgain || !this.#outline?.tour?.[number]) return false;
     this.#go(number);
@@ -88,31 +95,73 @@ export class Tour {
 
   // applies tells whether the runs on screen are those that the author has described, or the viewer may be the author.
   #applies() {
-    return this.#outline !== null && !(this.#outline.changed && this.#shipped) && String(this.#outline.shown) === String(this.#outline.usual);
+    return this.#outline !== null && !(this.#outline.changed && this.#shipped) && this.#outline.toured;
+  }
+
+  /** @param {string[]} variants */
+  #areOnScreen(variants) {
+    return String(variants) === String(this.#outline?.shown);
+  }
+
+  /**
+   * liesOnTheWay tells whether time alone leads to a stop. It does not lead into the middle of a tour that begins with other variants.
+   * @param {Moment} stop
+   */
+  #liesOnTheWay({ show }) {
+    return this.#areOnScreen(show) && (this.started || this.#areOnScreen(this.#stops[0].show));
+  }
+
+  /**
+   * watchIn returns the key that the tour watches in a frame, or null.
+   * @param {Outline} outline @param {Frame} frame
+   */
+  watchIn(outline, { key }) {
+    const number = this.#place();
+    return this.#isWatching(number, outline) && number !== this.#dismissed && key === this.#watch?.key ? this.#watch : null;
+  }
+
+  /** @param {number} number of a stop @param {Outline} outline */
+  #isWatching(number, outline) {
+    return this.#watch?.number === number && this.#watch.outline === outline;
+  }
+
+  /**
+   * startWatching prepares the next move of the player for the key of a stop, if it has one.
+   * @param {number} number
+   */
+  #startWatching(number) {
+    const [previous, { key, writes, show, open, at }] = [this.#stops[number - 1], this.#stops[number]];
+    if (key === null || !writes) return;
+    /** @type {WatchOfStop} */
+    const watch = { number, outline: this.#outline, key, writes, earlier: null };
+    this.#watch = watch;
+    this.player.showKey(key);
+    const watchedTheSame = previous?.key === key && previous.open === open && String(previous.show) === String(show);
+    if (watchedTheSame && previous.at < at) this.player.peek(previous.at, (frame) => (watch.earlier = frame));
   }
 
   #current() {
-    const isHere = (/** @type {Stop | undefined} */ stop) => stop?.at === this.player.now && !this.player.playing;
+    const isHere = (/** @type {(Moment & Stop) | undefined} */ stop) => stop?.at === this.player.now && !this.player.playing && this.#liesOnTheWay(stop);
     return isHere(this.#stops[this.#visited]) ? this.#visited : this.#stops.findIndex(isHere);
   }
 
   #place() {
+    if (this.#wanted >= 0) return this.#wanted;
     return this.#goal >= 0 ? this.#goal : this.#current();
   }
 
-  // preceding is the stop at which the viewer has left the tour, or else the one before this instant.
+  // preceding is the stop at which the viewer has left the tour, or else the last one that the runs on screen have passed.
   #preceding() {
     const from = this.#place();
-    if (from < 0) return this.#stops.map(({ at }) => at < this.player.now).lastIndexOf(true);
+    if (from < 0) return this.#stops.map((stop) => stop.at < this.player.now && this.#liesOnTheWay(stop)).lastIndexOf(true);
     return from === this.#dismissed ? from : from - 1;
   }
 
   // following begins again after the last stop.
   #following() {
     const from = this.#place();
-    const next = from >= 0 ? from + 1 : this.#stops.findIndex(({ at }) => at > this.player.now);
-    if (next >= 0 && next < this.#stops.length) return next;
-    return this.#complete ? 0 : this.#stops.length;
+    const next = 1 + (from >= 0 ? from : this.#preceding());
+    return this.#complete && next >= this.#stops.length ? 0 : next;
   }
 
   /**
@@ -121,7 +170,7 @@ export class Tour {
    */
   nextStop(searching) {
     if (this.#goal >= 0) return this.#stops[this.#goal]?.at ?? Infinity;
-    const next = Math.min(...this.#stops.map(({ at }) => at).filter((at) => at > this.player.now));
+    const next = Math.min(...this.#stops.flatMap((stop) => (this.#liesOnTheWay(stop) ? stop.at : [])).filter((at) => at > this.player.now));
     return next === Infinity && searching && this.#applies() && !this.#complete ? null : next;
   }
 
@@ -132,13 +181,31 @@ export class Tour {
     this.#dismissed = -1;
     this.started = true;
     byId("lab").classList.add("touring");
+    if (stop && (this.#isSwitching() || !this.#areOnScreen(stop.show))) return this.#bringOnScreen(number);
     if (stop) {
       this.#visited = this.#goal = number;
       this.player.open = stop.open || (this.#outline?.open ?? "");
+      this.#startWatching(number);
       if (stop.requests) this.player.follow(stop.requests, stop.at);
       else this.player.approach(stop.at);
     }
     if (number >= 0 && !stop) this.page.search();
+  }
+
+  /**
+   * bringOnScreen asks for the variants of a stop, which stays wanted until they have come. It asks for one set at a time.
+   * @param {number} number
+   */
+  #bringOnScreen(number) {
+    [this.#wanted, this.#goal] = [number, -1];
+    if (this.#isSwitching()) return;
+    this.#replaced = this.#outline;
+    this.player.stop();
+    this.page.choose(this.#stops[number].show);
+  }
+
+  #isSwitching() {
+    return this.#replaced === this.#outline;
   }
 
   #isAtEnd() {
@@ -182,7 +249,7 @@ export class Tour {
       this.#isAtEnd() && this.page.verdict(),
       outline.changed && say("tourEdited"),
       unseen.length > 0 && !this.player.replaying && say("tourUnseen", unseen.join(", ")),
-      this.#isAtEnd() && missing.length > 0 && say("tourMissing", missing.join(", ")),
+      this.#isAtEnd() && skipped(outline, missing),
     ];
     const words = stop ? [pick(stop.say), ...remarks].filter((text) => text).join(" ") : this.#offer(outline, count, missing);
     fill(byId("caption"), [words, current, count], () => [stop && element("b", `${current + 1}/${count} `), words]);
@@ -195,14 +262,17 @@ export class Tour {
    * @param {Outline} outline
    */
   #arrive(outline) {
-    if (!this.#stops[this.#goal] || this.#goal === this.#current()) this.#goal = -1;
+    const goal = this.#stops[this.#goal];
+    if (!goal || !this.#areOnScreen(goal.show) || this.#goal === this.#current()) this.#goal = -1;
     if (!this.#applies() || !outline.tour?.[this.#wanted]) this.#wanted = -1; // an address can name any stop
     if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(Math.min(this.#wanted, this.#stops.length - 1));
-    const current = this.#goal < 0 ? this.#current() : -1;
+    const current = this.#goal < 0 && this.#wanted < 0 ? this.#current() : -1;
     if (current >= 0 && current === this.#dismissed) return -1;
     const stop = this.#stops[current];
     const cameByPlaying = stop && current !== this.#visited;
-    if (cameByPlaying) this.player.look(stop.open || outline.open);
+    const lacksItsWatch = stop?.writes && !this.#isWatching(current, outline); // also after the runs were made again
+    if (lacksItsWatch) this.#startWatching(current);
+    if (cameByPlaying || lacksItsWatch) this.player.look(stop.open || outline.open);
     if (stop) this.#visited = current;
     if (stop?.requests && current !== this.#shown && !this.player.follows) this.player.follow(stop.requests, stop.at);
     return current;
@@ -214,7 +284,7 @@ export class Tour {
     if (this.#isAtEnd()) next = challenge ? say("toChallenge") : say("finishTour");
     setText(byId("next"), this.#applies() ? next : say("backToTour"));
     byId("previous").hidden = !this.#applies();
-    byId("previous").ariaDisabled = String(!this.#stops.some(({ at }) => at < this.player.now));
+    byId("previous").ariaDisabled = String(this.#preceding() < 0);
     byId("replay").hidden = !stop?.requests || reducedMotion.matches;
 
     // The way on stays in sight while the student works on the challenge.
@@ -227,17 +297,27 @@ export class Tour {
   }
 
   /** @param {Outline} outline @param {number} count @param {number[]} missing */
-  #offer({ changed, usual }, count, missing) {
+  #offer(outline, count, missing) {
+    const { changed, usual } = outline;
     if (!this.#applies()) return changed && this.#shipped ? say("tourChanged") : say("tourElsewhere", usual.map((name) => label("variants", name)).join(", "));
-    if (this.#goal >= 0) return "…";
+    if (this.#goal >= 0 || this.#isSwitching()) return "…";
     if (this.#finished && this.#shipped) return "";
-    return this.#wanted >= 0 || (this.player.playing && !this.#complete) ? say("tourWaits") : `${say("tourOffer", count)} ${missing.length ? say("tourMissing", missing.join(", ")) : ""}`;
+    return this.#wanted >= 0 || (this.player.playing && !this.#complete) ? say("tourWaits") : `${say("tourOffer", count)} ${skipped(outline, missing)}`;
   }
+}
+
+/**
+ * skipped says which entries of a tour have no stop, and why.
+ * @param {Outline} outline @param {number[]} missing
+ */
+function skipped({ tourFlaw }, missing) {
+  const reasons = [missing.length > 0 && say("tourMissing", missing.join(", ")), tourFlaw.en && say("tourFlaw", pick(tourFlaw))];
+  return reasons.filter((text) => text).join(" ");
 }
 
 // scrollToSubject is for narrow screens, on which the variants stand above each other and the caption floats.
 function scrollToSubject() {
-  const first = document.querySelector(".pane.following, .pointed");
+  const first = document.querySelector(".pane.following, .pane.watching:not([data-dimmed]), .pointed");
   const subject = first?.closest(".pane") ?? first;
   if (subject && matchMedia("(max-width: 36rem)").matches) scrollBy(0, subject.getBoundingClientRect().top - byId("tour").offsetHeight);
 }

@@ -23,7 +23,13 @@ lesson: |
                 machine. They use a tree of hashes (a Merkle tree) to find the
                 differences. This takes longer, but it reaches every key.
 
-  Dynamo uses all three together (DeCandia et al. 2007).
+  Agreement has a cost. If both sides have written the same key, the write with the
+  later timestamp wins. The other write is lost, although it was acknowledged. A
+  store can instead keep both values as siblings, and leave it to the application
+  to merge them.
+
+  Dynamo uses all three kinds of repair together, and keeps siblings (DeCandia et
+  al. 2007).
 
 sites: {A: 3, B: 3}
 links: {default: "lognormal(10ms, 0.4)", local: "lognormal(500us, 0.3)"}
@@ -55,7 +61,7 @@ figures:
   - {kind: timeline, y: divergent(store), by: variant, title: Read repair never reaches the keys that nobody reads}
   - {kind: timeline, y: stale(readers), by: variant, title: What the readers see}
 labels:
-  variants: {nothing: No repair, hints: Hinted handoff, read-repair: Read repair, anti-entropy: Anti-entropy}
+  variants: {nothing: No repair, hints: Hinted handoff, read-repair: Read repair, anti-entropy: Anti-entropy, siblings: Siblings}
   load: {readers: readers, left: writers at A, right: writers at B}
   faults: {cut: partition}
 question:
@@ -77,24 +83,37 @@ question:
     the store looks healthy, but the other keys stay as the partition left them. Hints
     and anti-entropy reach those too.
 tour:
-  - {at: cut, before: 500ms, point: copies of keys,
-     say: "Each column is one of 400 keys, with replicas on three of the six machines. So far, the replicas agree."}
-  - {at: cut, after: 2s, variant: hints, follow: {load: left, then: 50ms},
-     say: "During a partition, this store still acknowledges writes: it is basically available. The replicas on the other side miss them."}
-  - {at: end of cut, before: 100ms, point: [copies of keys, divergent(store)],
-     say: "Both sites have taken writes for ten seconds, so the replicas of most keys differ. Now the partition ends, and so does the writing."}
-  - {at: end of handed-off, after: 1500ms, variant: hints, point: [copies of keys, divergent(store)],
-     say: "With hinted handoff, the machines kept the writes that they could not deliver. They have now sent them, and all replicas agree: eventual consistency."}
+  - {at: cut, before: 500ms, show: hints, point: copies of keys,
+     say: "BASE stands for Basically Available, Soft state, Eventually consistent. This store keeps each of 400 keys on three of its six machines; each column shows one key."}
+  - {at: cut, show: hints, follow: {load: left, key: 312, then: 50ms},
+     say: "Basically Available: a partition separates the sites, but site A still acknowledges a write of 1091 to key 312. The replica at B misses it."}
+  - {at: cut, show: hints, follow: {load: right, key: 312, then: 50ms},
+     say: "Site B is available too, and acknowledges a write of 1098 to the same key. The two writes conflict, and neither client knows."}
+  - {at: end of cut, before: 100ms, show: hints, key: 312,
+     say: "A3 and B1 could not deliver these writes to the other site, so they keep them as hints, to send later. Now the partition ends, and all writing stops."}
+  - {at: end of cut, after: 1008ms, show: hints, key: 312,
+     say: "Soft state: a replica can change without a new write. B1 is sending its hints (hinted handoff), and one has reached A1. The later write wins, so 1098 replaces 1091."}
+  - {at: end of cut, after: 3500ms, show: hints, key: 312, point: divergent(store),
+     say: "Eventually consistent: within two seconds, the replicas of all keys have converged. But the write of 1091 was acknowledged, and it is gone."}
+  - {at: end of cut, after: 3500ms, show: [hints, siblings], key: 312,
+     define: {siblings: {systems.store: {kind: multi, data: siblings}}},
+     say: "The second store has several primaries. It gets the same two writes and keeps both 1091 and 1098, as siblings: no write is lost, but a client must merge them."}
   - {at: start, after: 19s, variant: read-repair, follow: {load: readers, outcome: stale, then: 200ms},
-     say: "Read repair waits for a reader. This read still gets a stale value, but it reveals the difference, and the stale replica is updated."}
+     say: "Without hints, something else must repair the replicas. Read repair waits for a reader: this read gets a stale value, but the stale replica is then updated."}
   - {at: end, variant: read-repair, point: [copies of keys, divergent(store)],
-     say: "All keys that clients read have been repaired, so the store looks healthy. But the keys that nobody reads still differ."}
+     say: "Read repair has fixed the keys that clients read, so the store looks healthy. But the keys that nobody reads still differ."}
+  - {at: start, after: 22617ms, show: [read-repair, anti-entropy], variant: anti-entropy, key: 312, point: messages,
+     say: "Nobody reads key 312, but anti-entropy needs no reader. Every three seconds, each machine compares hashes with another one: here, B1 is sending A1 the values that differ."}
+  - {at: start, after: 22650ms, show: [read-repair, anti-entropy], variant: anti-entropy, key: 312,
+     say: "A1 has taken 1098 from B1, again without a new write. A3 must wait for a later round of anti-entropy."}
+  - {at: end, show: [read-repair, anti-entropy], point: [copies of keys, divergent(store)],
+     say: "Anti-entropy is slower than hints, but it has reached every key; read repair alone never will. A BASE store becomes consistent only if something repairs it."}
 challenge:
   task: >-
     Make all replicas agree within three seconds after the partition. In a second
     trial a machine also loses its disk, and all replicas must agree by the end of the
-    run. Anti-entropy is costly, so it may run at most every three seconds. Under
-    "systems", change the store's "hints", "repair" and "anti-entropy".
+    run. Use the fields below to choose hinted handoff, read repair and how often
+    anti-entropy runs. It is costly, so it may run at most every three seconds.
   variant: nothing
   may:
     systems.store.hints: ["off", coordinator, sloppy]
