@@ -29,6 +29,7 @@ var promised = map[string]struct {
 	"breaker":     {replications: 1, long: 1},
 	"cap":         {replications: 1, long: 30},
 	"cap-year":    {replications: 2, long: 6},
+	"consistency": {replications: 10, long: 100},
 	"disk-seek":   {replications: 1, long: 6},
 	"drowning":    {replications: 1, long: 6},
 	"durability":  {replications: 800, long: 4000},

@@ -2,7 +2,7 @@ package course
 
 // Lessons are the shipped scenarios of the course, in order. Each one has a question and a tour.
 var Lessons = []string{
-	"cap", "base", "cap-year", "pacelc", "sessions", "edge", "flash-sale",
+	"cap", "base", "consistency", "cap-year", "pacelc", "sessions", "edge", "flash-sale",
 	"three-tier", "balancers", "heartbeat",
 	"failover", "split-brain", "raft", "two-phase", "shop", "breaker", "raid", "hdfs", "erasure", "locality",
 }
@@ -16,7 +16,7 @@ type Unit struct {
 // Units have all shipped scenarios, as docs/teaching/course.md lists them.
 var Units = []Unit{
 	{"Redundancy", []string{"three-tier", "balancers", "heartbeat", "failover", "regions", "boutique"}},
-	{"CAP and BASE", []string{"cap", "base", "cap-year", "pacelc", "sessions", "edge", "flash-sale"}},
+	{"CAP and BASE", []string{"cap", "base", "consistency", "cap-year", "pacelc", "sessions", "edge", "flash-sale"}},
 	{"Leaders and consensus", []string{
 		"split-brain", "github-2018", "lock", "election", "replicas", "repair-or-replicate", "correlated", "raft", "leases", "pre-vote", "paxos", "quorum-in-the-world", "hunt",
 	}},

@@ -53,7 +53,7 @@ func TestUnitsAreThoseOfTheManual(t *testing.T) {
 func TestEveryLessonOfTheCourseHasItsTourAndItsMeasure(t *testing.T) {
 	tier.Middle(t)
 	main := map[string]string{
-		"cap-year": "yield(east+west)", "sessions": "latency(b, reads)", "edge": "latency(asia, p50)", "flash-sale": "latency(asia)",
+		"consistency": "yield(c)", "cap-year": "yield(east+west)", "sessions": "latency(b, reads)", "edge": "latency(asia, p50)", "flash-sale": "latency(asia)",
 		"cap": "yield(left)", "base": "divergent(store)", "pacelc": "stale(users)", "three-tier": "yield(users)", "balancers": "sojourn(pool)", "heartbeat": "count(mistake)",
 		"failover": "yield(users)", "split-brain": "stale(left+right)", "raft": "amount(overwrite)", "breaker": "calls(users, failed)", "raid": "ios(array, writes)", "hdfs": "under-replicated(fs)",
 		"two-phase": "yield(waiters)", "shop": "repeated(pay)", "locality": "locality(jobs)", "erasure": "transferred(uplinks)",
