@@ -68,9 +68,14 @@ func TestEveryStatementIsTranslated(t *testing.T) {
 
 func TestShippedChallengesShowNoCode(t *testing.T) {
 	code := regexp.MustCompile(`\w\(|[<>=]|The check “`)
+	// A task may give the value for a field in braces, but no key of the scenario.
+	value, key := regexp.MustCompile(`\{.*?\}`), regexp.MustCompile(`"[a-z-]+"|[a-z]: (\{|\d|true|false|")`)
 	for _, name := range course.Lessons {
 		raw, _ := registry.Open(experiments.Lessons, name)
 		c := challengeIn(t, string(raw))
+		if found := key.FindString(value.ReplaceAllString(c.Task.English, "{}")); found != "" {
+			t.Errorf("%s: the task has %s, although the lab has a field for each setting", name, found)
+		}
 		var seen []Goal
 		for _, g := range c.Goals {
 			firstWord, _, _ := strings.Cut(g.Words.English, " ")

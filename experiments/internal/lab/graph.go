@@ -47,7 +47,7 @@ func isConnected(all []architecture.Node) bool {
 }
 
 func (l *layout) graph() *Graph {
-	g := new(Graph)
+	g := &Graph{Nodes: []Node{}} // a computed scenario has none, and the page needs a list
 	all := slices.DeleteFunc(slices.Clone(l.calls), func(n architecture.Node) bool { return n.Load && steer.ByHand(n.Name) })
 	for from, n := range all {
 		g.Nodes = append(g.Nodes, Node{Name: n.Name, Load: n.Load, Layer: int64(n.Layer)})

@@ -51,7 +51,7 @@ type Question struct {
 // Challenge is what a lesson asks a student to reach.
 type Challenge struct {
 	Task     Text     `json:"task"`
-	Variant  string   `json:"variant"`
+	Variant  string   `json:"variant"` // that is graded; empty if the scenario has none
 	Goals    []Goal   `json:"goals"`
 	Controls []Slider `json:"controls"` // for what may be changed
 }
@@ -102,7 +102,7 @@ func outline(r *repertoire, shown []*experiments.Scenario, reg *experiments.Regi
 		}
 	}
 	if c := course.ChallengeOf(file); c != nil {
-		o.Challenge = &Challenge{Translated(c.Task), c.Variant, goalsOf(file, c, reg), labelled(steer.Controls(file, c, reg))}
+		o.Challenge = &Challenge{Translated(c.Task), graded(file, c), goalsOf(file, c, reg), labelled(steer.Controls(file, c, reg))}
 	}
 	return o
 }

@@ -24,7 +24,7 @@ type repertoire struct {
 }
 
 func (s Source) repertoire(reg *experiments.Registry) (*repertoire, error) {
-	file, err := s.runnable(reg)
+	file, err := s.watchable(reg)
 	if err != nil {
 		return nil, err
 	}

@@ -40,6 +40,9 @@ func (s *Session) Open(source Source) (Outline, error) {
 	s.rewind()
 	o := outline(r, shown, s.registry)
 	o.Labels = source.labels(file, s.registry)
+	if slices.Contains(o.Shown, bare) || o.Challenge != nil && o.Challenge.Variant == bare {
+		o.Labels.Variants[bare] = bareLabel()
+	}
 	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
 	if first := s.panes[0]; !isConnected(first.calls) && !shown[0].Computed() { // a graph would show little
 		o.Open = first.world.Systems[0].Name

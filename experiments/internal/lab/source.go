@@ -74,7 +74,9 @@ func (s Source) shown(file *experiments.File) []*experiments.Scenario {
 		names = append(names, p.Variant)
 	}
 	for _, v := range file.Variants {
-		names = append(names, v.Name)
+		if v.Name != bare {
+			names = append(names, v.Name)
+		}
 	}
 	return firstOf(file.Variants, names)
 }

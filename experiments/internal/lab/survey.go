@@ -18,6 +18,7 @@ type Overview struct {
 	Records []Record `json:"records"`
 	Charts  []Chart  `json:"charts"`
 	Stops   []Stop   `json:"stops"` // one for each moment of the tour, as far as they are known
+	Done    float64  `json:"done"`  // the share of their time that the runs have passed, until they are over
 }
 
 // Record is what has happened in a run.
@@ -94,7 +95,9 @@ func Survey(source Source, reg *experiments.Registry, tell func(Overview)) (Over
 			events += r.world.Engine.Processed()
 		}
 		if step.adapt(events - before); events >= look && now < last {
-			tell(s.overview(false))
+			known := s.overview(false)
+			known.Done = float64(now) / float64(last)
+			tell(known)
 			look = events + events/2 + min(events, 4*eventsPerCall)
 		}
 	}

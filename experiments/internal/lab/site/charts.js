@@ -1,13 +1,13 @@
 // Charts show the lesson's measures up to the instant on screen, with a line for each variant.
 import { byId, element, fill, shape } from "./dom.js";
 import { label as labelOf } from "./labels.js";
-import { clock, pick, print, rounded, say } from "./texts.js";
+import { clock, percent, pick, print, rounded, say } from "./texts.js";
 /** @import { Position } from "./player.js" */
 /** @import { Chart, Happening, Overview } from "./protocol.js" */
 
 /** @param {Overview} overview @param {string[]} shown @param {Position} position */
-export function showCharts({ charts, records, serial, whole, growing }, shown, { now, end }) {
-  const remark = whole ? "" : growing ? say("computing") : say("stopped");
+export function showCharts({ charts, records, serial, whole, growing, done = 0 }, shown, { now, end }) {
+  const remark = whole ? "" : growing ? say("catchingUp", percent(Math.floor(100 * done) / 100)) : say("stopped");
   const faults = records.flatMap((record) => record.faults ?? []).filter((fault) => fault.from <= now);
   const step = Math.floor((now / end) * 400); // a curve moves in steps that can be seen
   byId("charts").hidden = Boolean(whole) && !charts?.length;

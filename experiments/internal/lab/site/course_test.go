@@ -60,7 +60,7 @@ func (b *tab) takeTour(name string) {
 	}
 	b.wait(`$("#next-lesson").checkVisibility()`)
 	b.press("#next")
-	b.wait(`$("#check").checkVisibility() && !$("[data-dimmed]")`)
+	b.wait(`$("#check").checkVisibility() && !$("[data-dimmed]") && !$(".pane + .pane") && ` + idle)
 	b.lookEverywhere(name + "-end")
 }
 

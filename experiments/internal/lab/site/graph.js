@@ -41,7 +41,7 @@ export class GraphView {
         if (spot < graph.nodes.length) this.showNode(node, graph.nodes[spot]);
       });
     });
-    setText(this.legend, say("graphLegend"));
+    setText(this.legend, graph.nodes.length > 0 ? say("graphLegend") : say("nothingRuns"));
     this.#connect();
   }
 

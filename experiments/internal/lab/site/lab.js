@@ -195,6 +195,27 @@ function choose(shown) {
   });
 }
 
+// showGraded puts on screen only what the challenge grades, because its fields are meant for that.
+function showGraded() {
+  player.enqueueRestart(async (to) => {
+    const variant = state.outline?.challenge?.variant;
+    if (!byId("challenge").open || !variant || String(state.shown) === variant) return;
+    state.shown = [variant];
+    await adopt({ to }, state.edit);
+  });
+}
+
+// restoreTour closes the challenge, whose variant leaves the screen.
+function restoreTour() {
+  byId("challenge").open = false;
+  return rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []);
+}
+
+function finishTour() {
+  course.finish();
+  showGraded(); // the challenge may have been open all the time
+}
+
 function check() {
   editor.flush();
   player.enqueue(() => runs.check({ name: state.name, text: state.opened }, editor.text));
@@ -291,7 +312,8 @@ function render() {
   showChallenge(state.outline?.challenge ?? null, runs.mark, runs.judge.busy, isLesson(state.opened));
   editor.render(state);
   controls.render(state.outline);
-  year.render(state.outline, { name: state.name, text: state.running ?? "", shown: state.shown }, Boolean(runs.overview.whole));
+  const isReadyForTour = Boolean(runs.overview.whole && state.outline?.toured && !state.outline.changed);
+  year.render(state.outline, { name: state.name, text: state.running ?? "", shown: state.shown }, tour.touring || isReadyForTour);
   runs.show(exporter.busy || player.behind, editor.text === state.running && !state.textError);
   player.render();
   byId("stage").hidden = !state.outline;
@@ -314,7 +336,7 @@ function show(frame) {
   useLabels(state.outline);
   const isAboutToRun = editor.text !== state.running && !state.textError;
   panes.show(state.outline, frame, { ...runs.overview, growing: runs.surveying || isAboutToRun }, player, tour.watchIn(state.outline, frame));
-  tour.show(state.outline, runs.overview.stops ?? [], isShipped());
+  tour.show(state.outline, runs.overview, isShipped());
   if (tour.destination !== state.stop) {
     state.stop = tour.destination;
     remember();
@@ -353,10 +375,11 @@ const usual = own || (lessons.find(({ name }) => name === config.scenario?.name)
 /** @type {Player} */
 const player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
 const tour = new Tour(player, {
-  restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []),
+  restore: restoreTour,
   choose,
-  search: () => (runs.surveying || state.textError ? render() : runs.follow()),
-  finish: () => course.finish(),
+  search: () => (runs.surveying || runs.overview.whole || state.textError ? render() : runs.follow()),
+  finish: finishTour,
+  lacksYear: () => year.isEmpty,
   verdict: () => course.verdict,
   nextLesson,
 });
@@ -367,7 +390,7 @@ const typed = () => {
   invalidate();
 };
 const editor = new Editor({ typed, edited: () => player.enqueueRestart((to) => adopt({ to })) });
-const year = new YearCard(engine.program);
+const year = new YearCard(engine.program, render);
 const controls = new Controls({ act });
 const course = new Course({ render });
 const runs = new Runs(runner, { render, fail });
@@ -396,6 +419,7 @@ for (const verb of /** @type {const} */ (["read", "write"])) {
 }
 byId("undo").onclick = undo;
 byId("reset").onclick = () => rewrite(state.opened);
+byId("challenge").ontoggle = () => byId("challenge").open && showGraded();
 byId("check").onclick = check;
 byId("keep").onclick = () => {
   byId("check").focus();

@@ -89,7 +89,7 @@ export type Replay = {
   operation: Operation; client: Party; beats: List<number>; hops: List<Hop>; steps: List<number[]>; stills: { beats: number; scene: Scene }[]; omitted: number;
 };
 /** The page adds the serial number, by which it knows what it has drawn, and whether the runs have reached their end or still go on. */
-export type Overview = { records: RunRecord[]; charts: List<Chart>; stops: List<Stop>; serial?: number; whole?: boolean; growing?: boolean };
+export type Overview = { records: RunRecord[]; charts: List<Chart>; stops: List<Stop>; done?: number; serial?: number; whole?: boolean; growing?: boolean };
 
 export type Progress = { done: number; total: number };
 export type Estimate = { title: Text; variant: string; value: Text; low: string; high: string; runs: number };

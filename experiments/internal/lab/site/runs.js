@@ -88,9 +88,9 @@ export class Runs {
     }
     [this.#source, this.#followed] = [source, true];
     if (!this.outcome && !this.runner.busy) this.#work(() => this.#conclude(source));
-    /** @param {Overview} overview of runs that are repeated must not take a tour's stops away */
+    /** @param {Overview} overview of runs that are repeated must not take a tour's stops or curves away */
     const noteIfAhead = (overview) => {
-      if ((overview.stops ?? []).length >= (this.overview.stops ?? []).length) this.#note(overview);
+      if (!this.overview.whole && (overview.stops ?? []).length >= (this.overview.stops ?? []).length) this.#note(overview);
     };
     const survey = () => {
       if (this.#held !== survey) return;

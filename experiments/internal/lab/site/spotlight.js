@@ -8,6 +8,12 @@ const followed = ".request, .asking, .machine, .system, .site:not(.wide) h3, can
 const watched = ".writes, .sites";
 const edges = ".graph:has(.pointed) > :is(svg, .labels), .pane:has(canvas.pointed) > .sites"; // edges need their ends, and the reverse
 
+// What a stop can point at that only finished runs have: curves, also by their measures, totals, and a history.
+const ofWholeRuns = /^(curves|totals|history|[\w-]+\(.*\))$/;
+
+/** @param {Moment} stop */
+export const needsWholeRuns = ({ point }) => Boolean(point?.some((name) => ofWholeRuns.test(name)));
+
 let announced = "";
 
 /**

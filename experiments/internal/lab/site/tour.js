@@ -1,10 +1,10 @@
 // The tour stops the run at the moments that its author has named, points, and explains.
 import { byId, element, fill, reducedMotion, setText } from "./dom.js";
 import { label } from "./labels.js";
-import { spotlight } from "./spotlight.js";
+import { needsWholeRuns, spotlight } from "./spotlight.js";
 import { language, pick, say } from "./texts.js";
 /** @import { Player } from "./player.js" */
-/** @import { Frame, Lesson, Moment, Outline, Stop } from "./protocol.js" */
+/** @import { Frame, Lesson, Moment, Outline, Overview, Stop } from "./protocol.js" */
 /** @import { Watch } from "./watch.js" */
 
 /**
@@ -13,6 +13,7 @@ import { language, pick, say } from "./texts.js";
  * @property {(shown: string[]) => void} choose puts other variants on screen
  * @property {() => void} search goes on with runs that were stopped
  * @property {() => void} finish shows the answer and the challenge
+ * @property {() => boolean} lacksYear tells whether the card of the year has nothing to show yet
  * @property {() => string} verdict says whether the student's prediction was right; empty without one
  * @property {() => Lesson | undefined} nextLesson
  */
@@ -25,8 +26,9 @@ export class Tour {
   /** @type {(Moment & Stop)[]} */
   #stops = []; // that are known to come, in the author's order
   #complete = false; // no more will become known
+  #whole = false; // the runs on screen have been made to their end
   #visited = -1; // the stop that was last gone to
-  #wanted = -1; // a stop that was asked for before it was known
+  #wanted = -1; // a stop that was asked for before it could be shown
   #goal = -1; // the stop that is being approached
   #shipped = false; // the scenario is a lesson, and not the viewer's own
   #shown = -1; // the stop whose caption stands
@@ -77,7 +79,7 @@ export class Tour {
    * @param {number} direction 1 or -1
    */
   step(direction) {
-    if (!this.#applies()) return false;
+    if (!this.#applies()) return this.#resume(direction);
     if (direction > 0 && this.#isAtEnd() && this.#goal < 0) {
       this.#next();
       return false;
@@ -86,6 +88,19 @@ export class Tour {
     const beginsAgain = direction > 0 && number === 0 && (this.#finished || this.#place() >= 0);
     if (beginsAgain || !this.#outline?.tour?.[number]) return false;
     this.#go(number);
+    return true;
+  }
+
+  /**
+   * resume brings the tour's variants back: at its beginning, or at its last stop if it is finished.
+   * @param {number} direction
+   */
+  #resume(direction) {
+    const count = this.#outline?.tour?.length ?? 0;
+    const leadsIntoTour = this.#finished ? direction < 0 : direction > 0;
+    if (!leadsIntoTour || (this.#outline?.changed && this.#shipped)) return false;
+    const number = this.#finished ? count - 1 : 0;
+    this.page.restore().then(() => this.#go(number));
     return true;
   }
 
@@ -182,6 +197,10 @@ export class Tour {
     this.started = true;
     byId("lab").classList.add("touring");
     if (stop && (this.#isSwitching() || !this.#areOnScreen(stop.show))) return this.#bringOnScreen(number);
+    if (this.#isBeingComputed(number)) {
+      [this.#wanted, this.#goal] = [number, -1];
+      return this.page.search();
+    }
     if (stop) {
       this.#visited = this.#goal = number;
       this.player.open = stop.open || (this.#outline?.open ?? "");
@@ -190,6 +209,16 @@ export class Tour {
       else this.player.approach(stop.at);
     }
     if (number >= 0 && !stop) this.page.search();
+  }
+
+  /**
+   * isBeingComputed tells whether a stop would point at an empty place. The picture before it stays meanwhile.
+   * @param {number} number
+   */
+  #isBeingComputed(number) {
+    const stop = this.#stops[number];
+    if (!stop || this.#isSwitching() || !this.#areOnScreen(stop.show)) return false;
+    return (needsWholeRuns(stop) && !this.#whole) || (Boolean(stop.point?.includes("year")) && this.page.lacksYear());
   }
 
   /**
@@ -229,10 +258,10 @@ export class Tour {
     this.player.look(this.player.open);
   }
 
-  /** @param {Outline} outline @param {Stop[]} stops @param {boolean} shipped */
-  show(outline, stops, shipped) {
-    const moments = outline.tour ?? [];
-    [this.#outline, this.#shipped] = [outline, shipped];
+  /** @param {Outline} outline @param {Overview} overview @param {boolean} shipped */
+  show(outline, overview, shipped) {
+    const [moments, stops] = [outline.tour ?? [], overview.stops ?? []];
+    [this.#outline, this.#shipped, this.#whole] = [outline, shipped, Boolean(overview.whole)];
     this.#stops = this.#applies() ? stops.slice(0, moments.length).map((stop, i) => ({ ...moments[i], ...stop })).filter(({ at }) => at >= 0) : [];
     this.#complete = stops.length >= moments.length;
     const before = this.#shown;
@@ -252,7 +281,9 @@ export class Tour {
       this.#isAtEnd() && skipped(outline, missing),
     ];
     const words = stop ? [pick(stop.say), ...remarks].filter((text) => text).join(" ") : this.#offer(outline, count, missing);
-    fill(byId("caption"), [words, current, count], () => [stop && element("b", `${current + 1}/${count} `), words]);
+    const done = this.#wanted >= 0 ? (overview.done ?? 0) : null;
+    const progress = () => done !== null && Object.assign(element("progress"), { value: done, ariaLabel: say("computing") });
+    fill(byId("caption"), [words, current, count, done], () => [stop && element("b", `${current + 1}/${count} `), words, progress()]);
     this.#showButtons(outline, stop);
     if (stop && current !== before) scrollToSubject();
   }
@@ -265,7 +296,8 @@ export class Tour {
     const goal = this.#stops[this.#goal];
     if (!goal || !this.#areOnScreen(goal.show) || this.#goal === this.#current()) this.#goal = -1;
     if (!this.#applies() || !outline.tour?.[this.#wanted]) this.#wanted = -1; // an address can name any stop
-    if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(Math.min(this.#wanted, this.#stops.length - 1));
+    if (this.#complete) this.#wanted = Math.min(this.#wanted, this.#stops.length - 1);
+    if (this.#stops[this.#wanted] && !this.#isBeingComputed(this.#wanted)) this.#go(this.#wanted);
     const current = this.#goal < 0 && this.#wanted < 0 ? this.#current() : -1;
     if (current >= 0 && current === this.#dismissed) return -1;
     const stop = this.#stops[current];
@@ -298,12 +330,21 @@ export class Tour {
 
   /** @param {Outline} outline @param {number} count @param {number[]} missing */
   #offer(outline, count, missing) {
-    const { changed, usual } = outline;
-    if (!this.#applies()) return changed && this.#shipped ? say("tourChanged") : say("tourElsewhere", usual.map((name) => label("variants", name)).join(", "));
+    if (!this.#applies()) return outline.changed && this.#shipped ? say("tourChanged") : elsewhere(outline);
     if (this.#goal >= 0 || this.#isSwitching()) return "…";
+    if (this.#isBeingComputed(this.#wanted)) return say("tourComputes", this.#wanted + 1);
     if (this.#finished && this.#shipped) return "";
     return this.#wanted >= 0 || (this.player.playing && !this.#complete) ? say("tourWaits") : `${say("tourOffer", count)} ${skipped(outline, missing)}`;
   }
+}
+
+/**
+ * elsewhere says why the variants on screen are not those of the tour.
+ * @param {Outline} outline
+ */
+function elsewhere({ challenge, shown, usual }) {
+  if (challenge && String(shown) === challenge.variant) return say("tourAtChallenge", label("variants", challenge.variant));
+  return say("tourElsewhere", usual.map((name) => label("variants", name)).join(", "));
 }
 
 /**

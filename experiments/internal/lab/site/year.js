@@ -19,29 +19,32 @@ export class YearCard {
   /** @type {LocalizedError | null} */
   #error = null;
 
-  /** @param {WebAssembly.Module} program */
-  constructor(program) {
+  /** @param {WebAssembly.Module} program @param {() => void} filled is told when the card is no longer empty */
+  constructor(program, filled) {
+    this.filled = filled;
     this.engine = new Engine(program);
     byId("stage").addEventListener("point", (event) => {
       const names = /** @type {CustomEvent<string[]>} */ (event).detail;
       byId("year").hidden = !names.includes("year");
-      if (names.length > 0) this.#compute();
     });
   }
 
+  get isEmpty() {
+    return this.#year === null && this.#error === null;
+  }
+
   /**
-   * render begins the work as soon as the runs on screen leave time for it, so that nobody waits at the stop.
-   * @param {Outline | null} outline @param {Source} source that is running @param {boolean} surveyed
+   * render begins the work long before the stop, so that nobody waits there.
+   * @param {Outline | null} outline @param {Source} source that is running @param {boolean} isDue the tour is under way, or is likely to come
    */
-  render(outline, source, surveyed) {
+  render(outline, source, isDue) {
     const wanted = outline?.tour?.some(({ point }) => point?.includes("year")) ? source : null;
     if (JSON.stringify(wanted) !== JSON.stringify(this.#source)) {
       this.engine.stop();
       [this.#source, this.#asked, this.#done] = [wanted, false, 0];
       this.#year = this.#error = null;
     }
-    const isAsShipped = outline?.changed === false && String(outline.shown) === String(outline.usual); // or the tour may never be taken
-    if (!byId("year").hidden || (surveyed && isAsShipped)) this.#compute();
+    if (isDue || !byId("year").hidden) this.#compute();
     this.#draw();
   }
 
@@ -51,14 +54,15 @@ export class YearCard {
     try {
       this.#year = await this.engine.alone("year", this.#source, ({ done, total, year }) => {
         [this.#done, this.#year] = [done / total, year];
-        this.#draw();
+        if (done === 0) this.filled();
+        else this.#draw();
       });
       this.#done = 1;
     } catch (error) {
       if (error instanceof Stopped) return;
       this.#error = asLocalized(error);
     }
-    this.#draw();
+    this.filled();
   }
 
   #draw() {
