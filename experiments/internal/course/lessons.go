@@ -1,13 +1,17 @@
 package course
 
-// Lessons are the shipped scenarios of the course, in order. Each one has a question and a tour.
+// Path is where a newcomer begins: the lessons behind the lab's door "Learn", in order. The manual names the same.
+var Path = []string{"cap", "base", "consistency", "cap-year"}
+
+// Lessons are the shipped scenarios that have a question and a tour. Units give their order.
 var Lessons = []string{
 	"cap", "base", "consistency", "cap-year", "pacelc", "sessions", "edge", "flash-sale",
 	"three-tier", "balancers", "heartbeat",
 	"failover", "split-brain", "raft", "two-phase", "shop", "breaker", "raid", "hdfs", "erasure", "locality",
 }
 
-// Unit is the shipped scenarios on one subject. Each builds on those before it.
+// Unit is the shipped scenarios on one subject. The lab and the manual begin it with its first lesson,
+// which has a tour if any has.
 type Unit struct {
 	Title   string
 	Lessons []string
@@ -20,9 +24,9 @@ var Units = []Unit{
 	{"Leaders and consensus", []string{
 		"split-brain", "github-2018", "lock", "election", "replicas", "repair-or-replicate", "correlated", "raft", "leases", "pre-vote", "paxos", "quorum-in-the-world", "hunt",
 	}},
-	{"Transactions and messages", []string{"sharding", "isolation", "two-phase", "idempotency", "queue", "backlog", "lost-log", "shop"}},
-	{"Overload", []string{"drowning", "breaker", "metastable", "dynamodb-2015", "cache", "rate-limit", "degrade", "slow-clients"}},
+	{"Transactions and messages", []string{"two-phase", "sharding", "isolation", "idempotency", "queue", "backlog", "lost-log", "shop"}},
+	{"Overload", []string{"breaker", "drowning", "metastable", "dynamodb-2015", "cache", "rate-limit", "degrade", "slow-clients"}},
 	{"Running it", []string{"probes", "release", "autoscale", "connections", "pool", "alert", "restore"}},
-	{"Disks and storage", []string{"disk-seek", "raid", "parity-disk", "durability", "scale-up-or-out", "hdfs", "erasure", "namenode", "lent-storage"}},
-	{"Batch jobs", []string{"word-count", "locality", "stragglers"}},
+	{"Disks and storage", []string{"raid", "disk-seek", "parity-disk", "durability", "scale-up-or-out", "hdfs", "erasure", "namenode", "lent-storage"}},
+	{"Batch jobs", []string{"locality", "word-count", "stragglers"}},
 }

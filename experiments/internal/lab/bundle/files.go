@@ -43,6 +43,7 @@ type manifest struct {
 	Catalog  download `json:"catalog"` // the Chinese one, which the programs lack
 	Start
 	Units []lab.Unit `json:"units"`
+	Path  []string   `json:"path"` // the lessons for a newcomer
 }
 
 // awaited returns the programs that are not there yet.

@@ -71,6 +71,7 @@ func TestManifest(t *testing.T) {
 		"engine": {"file": "engine-`+checksum([]byte("engine one"))[:16]+`.wasm.gz", "bytes": 10},
 		"reporter": {"file": "reporter-`+checksum([]byte("reporter"))[:16]+`.wasm.gz", "bytes": 8}}`), &want))
 	delete(got, "units")
+	delete(got, "path")
 	delete(got, "lessons")
 	delete(got, "catalog")
 	if !reflect.DeepEqual(got, want) {
@@ -117,6 +118,9 @@ func TestManifestListsTheCourse(t *testing.T) {
 	}
 	if len(m.Units) != len(course.Units) || toured != len(course.Lessons) {
 		t.Errorf("%d units, %d lessons with a tour", len(m.Units), toured)
+	}
+	if !reflect.DeepEqual(m.Path, course.Path) {
+		t.Errorf("the path is %q", m.Path)
 	}
 }
 

@@ -3,6 +3,7 @@ package bundle
 import (
 	"encoding/json"
 
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/lab"
 	"nines/experiments/systems"
 )
@@ -21,6 +22,6 @@ func (d *draft) addCourse() error {
 			unit.Lessons[i].Text = ""
 		}
 	}
-	d.manifest.Units = units
+	d.manifest.Units, d.manifest.Path = units, course.Path
 	return nil
 }

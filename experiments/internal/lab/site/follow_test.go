@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"nines/experiments/internal/course"
 )
 
 // stepsSeen presses a button, and returns how many steps were in sight from frame to frame until the answer.
@@ -52,7 +54,7 @@ func TestThePathLeadsFromCapToItsYear(t *testing.T) {
 	b := newBrowser(t, address)
 	b.do(prefer("prefers-reduced-motion", "reduce"))
 	b.open(address)
-	for _, next := range []string{"base", "cap-year"} {
+	for _, next := range course.Path[1:] {
 		for number, count := 1, 1; number <= count; number++ {
 			b.press("#next")
 			count = b.atMoment(number)

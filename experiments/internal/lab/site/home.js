@@ -22,22 +22,32 @@ const topics = {
 };
 
 /**
- * showHome also offers the scenario that the lab was made for, if there is one.
- * @param {ListedUnit[]} units @param {string | undefined} own @param {boolean} languageChosen
+ * The line about each lesson of the path, by its name.
+ * @type {Record<string, () => string>}
  */
-export function showHome(units, own, languageChosen) {
+const steps = {
+  "cap": () => say("pathCap"),
+  "base": () => say("pathBase"),
+  "consistency": () => say("pathConsistency"),
+  "cap-year": () => say("pathYear"),
+};
+
+/**
+ * showHome also offers the scenario that the lab was made for, if there is one.
+ * @param {ListedUnit[]} units @param {string[]} path @param {string | undefined} own @param {boolean} languageChosen
+ */
+export function showHome(units, path, own, languageChosen) {
   /** @param {string} lesson */
   const address = (lesson) => `#${new URLSearchParams({ lesson, ...(languageChosen && { lang: language }) })}`;
   /** @type {Link} */
   const link = (lesson, words) => Object.assign(element("a", words), { href: address(lesson) });
-  const path = [link("cap", say("pathCap")), link("base", say("pathBase")), link("cap-year", say("pathYear"))];
   document.title = say("tool");
-  byId("learn").href = path[0].hash;
+  byId("learn").href = address(path[0]);
   fill(byId("learn-picture"), null, () => [vignettes.staleRead()]);
   fill(byId("design-picture"), null, () => [vignettes.sketch()]);
   fill(byId("import-picture"), null, () => [vignettes.filesToGraph()]);
   fill(byId("own"), languageChosen, () => [own && link(own, say("own", own))]);
-  fill(byId("path"), languageChosen, () => path.map((step) => element("li", step)));
+  fill(byId("path"), languageChosen, () => path.map((name) => element("li", link(name, steps[name]()))));
   fill(byId("topics"), languageChosen, () => units.map((unit, i) => card(unit, i, link)));
   fill(byId("units"), languageChosen, () => units.map((unit, i) => list(unit, i, link)));
 }
@@ -45,13 +55,10 @@ export function showHome(units, own, languageChosen) {
 /** @param {ListedUnit} unit @param {number} i */
 const heading = (unit, i) => `${i + 1}. ${pick(unit.title)}`;
 
-/**
- * card leads to the first lesson of a unit that has a tour, or else to its first.
- * @param {ListedUnit} unit @param {number} i @param {Link} link
- */
+/** @param {ListedUnit} unit @param {number} i @param {Link} link */
 function card(unit, i, link) {
   const { draw, about } = topics[unit.title.en];
-  const { name } = unit.lessons.find(({ course }) => course) ?? unit.lessons[0];
+  const { name } = unit.lessons[0];
   return element("section.topic", draw(), element("h3", heading(unit, i)), element("p", about()), link(name, say("startWith", name)));
 }
 

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,9 +54,15 @@ func TestOpeningPageNeedsNoEngine(t *testing.T) {
 	if pictures := ask[int](b, `document.querySelectorAll(".topic svg").length`); pictures != len(course.Units) {
 		t.Errorf("%d of %d units have a picture", pictures, len(course.Units))
 	}
-	const path = "#lesson=cap #lesson=base #lesson=cap-year"
-	if got := ask[string](b, `[...document.querySelectorAll("#path a")].map((a) => a.hash).join(" ")`); got != path {
-		t.Errorf("the path is %s", got)
+	var firsts []string
+	for _, unit := range course.Units {
+		firsts = append(firsts, unit.Lessons[0])
+	}
+	for links, want := range map[string][]string{"#path a": course.Path, ".topic a": firsts} {
+		got := ask[[]string](b, fmt.Sprintf(`[...document.querySelectorAll(%q)].map((a) => a.hash.replace("#lesson=", ""))`, links))
+		if !slices.Equal(got, want) {
+			t.Errorf("%s leads to %q, want %q", links, got, want)
+		}
 	}
 	b.lookEverywhere("home")
 

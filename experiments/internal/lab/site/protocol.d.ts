@@ -8,7 +8,7 @@ export type Language = "en" | "zh";
 export type Text = Record<Language, string>;
 
 export type Download = { file: string; bytes: number; building?: { program: "engine" | "reporter"; share: number; failed: boolean } };
-export type Manifest = { engine: Download; reporter: Download; lessons: Download; catalog: Download; language: Language | ""; scenario: Source | null; units: ListedUnit[] };
+export type Manifest = { engine: Download; reporter: Download; lessons: Download; catalog: Download; language: Language | ""; scenario: Source | null; units: ListedUnit[]; path: string[] };
 export type ListedUnit = { title: Text; lessons: { name: string; title: Text; course: boolean }[] };
 export type OnProgress = (share: number, phase: "building" | "loading") => void;
 

@@ -93,7 +93,7 @@ export function showPage(isHome) {
   byId("home").hidden = !isHome;
   byId("title").hidden = byId("to-home").hidden = isHome;
   byId("lab").hidden = byId("lessons").hidden = isHome || !lab;
-  if (isHome) showHome(units, own?.name, languageChosen);
+  if (isHome) showHome(units, config.path, own?.name, languageChosen);
 }
 
 function showProgress() {
