@@ -22,7 +22,7 @@ type HistoryWords struct {
 // own returns the author's name in the language, or else the usual one.
 func (w HistoryWords) own(english, usual string) string {
 	if name := w.Rename(english); name != english {
-		return w.Language.Part(histories, name)
+		return w.Language.Label(name)
 	}
 	return usual
 }

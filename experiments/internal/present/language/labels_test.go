@@ -35,10 +35,26 @@ func TestLabelsAreTranslated(t *testing.T) {
 				used[label] = true
 			}
 		}
+		for _, own := range namesInFigures(doc.Root) { // some, such as x, need no translation
+			used[own] = true
+		}
 	}
 	for _, label := range slices.Sorted(maps.Keys(used)) {
 		if !used[label] {
 			t.Errorf("no lesson has the label:\n< %s", label)
 		}
 	}
+}
+
+// namesInFigures returns the display names that the figures of a scenario give.
+func namesInFigures(tree *document.Node) (names []string) {
+	if tree.Get("figures") == nil {
+		return nil
+	}
+	for _, figure := range tree.Get("figures").Items {
+		for _, key := range course.Keys(figure.Get("names")) {
+			names = append(names, figure.Get("names").Get(key).Text)
+		}
+	}
+	return names
 }
