@@ -262,6 +262,7 @@ func (p *Page) draw(t *trace.Trace, v trace.Violation) error {
 	slice.Heading = "" // the caption says what is to be seen
 	diagram := trace.SpaceTime(trace.Part{Trace: t, Slice: slice})
 	p.translateScene(&diagram.Scenes[0])
+	p.translateLanes(diagram.Lanes)
 	if err := diagram.WriteInteractiveSVG(&b, "diagram"); err != nil {
 		return err
 	}

@@ -118,3 +118,12 @@ func (p *Page) translateScene(s *plots.Scene) {
 		p.parts("arrow", &s.Operations[i].Label, &s.Operations[i].Note, &s.Operations[i].Cause)
 	}
 }
+
+// translateLanes translates names such as "story at A", which a script with several sites has.
+func (p *Page) translateLanes(lanes []plots.Lane) {
+	for i := range lanes {
+		if lanes[i].Client {
+			p.parts("group", &lanes[i].Name)
+		}
+	}
+}
