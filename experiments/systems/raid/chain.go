@@ -155,7 +155,7 @@ func (c chain) moves(s state) (all []move) {
 		if isInForce && !k.Overlaps {
 			continue
 		}
-		for disks, chance := range durability.Binomial(int(working), k.Hits) {
+		for disks, chance := range dist.BinomialChances(int(working), k.Hits) {
 			if disks > 0 || !k.Overlaps {
 				all = append(all, move{c.with(s, batch{i, int64(disks)}), chance / k.Gap.Mean()})
 			}

@@ -21,17 +21,3 @@ func repairing(missing int64, mttr float64, d Discipline) float64 {
 	}
 	return float64(missing) / mttr
 }
-
-// Binomial returns the chances that 0, 1, ... of some disks are struck, if each is with one probability.
-// It adds only positive terms, so that the least chance keeps its digits.
-func Binomial(disks int, hits float64) []float64 {
-	chances := make([]float64, disks+1)
-	chances[0] = 1
-	for range disks {
-		for count := disks; count > 0; count-- {
-			chances[count] = float64(chances[count]*(1-hits)) + float64(chances[count-1]*hits)
-		}
-		chances[0] = float64(chances[0] * (1 - hits))
-	}
-	return chances
-}

@@ -129,7 +129,7 @@ func (s *ShockSampler) exposedOf(k *biasedShock, g int) (disks []int64, chances 
 	}
 	s.wear.work += 4 + int64(len(disks))
 	if k.chances[len(disks)] == nil {
-		k.chances[len(disks)] = Binomial(len(disks), k.Hits)
+		k.chances[len(disks)] = dist.BinomialChances(len(disks), k.Hits)
 	}
 	s.exposed = disks
 	return disks, k.chances[len(disks)]

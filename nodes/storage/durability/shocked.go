@@ -48,7 +48,7 @@ type biasedShock struct {
 	first   hazard
 	length  dist.Distribution // stretched
 	warning int64             // for how long it looms
-	chances [][]float64       // by the number of exposed disks: their Binomial, once it is needed
+	chances [][]float64       // by the number of exposed disks: their dist.BinomialChances, once it is needed
 }
 
 // NewShockSampler returns a sampler for all the arrays, whose groups must not share disks. Life may be

@@ -70,7 +70,7 @@ func newShock(hits float64, turns int64, parts []Part, only Part) *shock {
 	if turns == 0 {
 		return s
 	}
-	ofAll, _ := binomial(int(turns), hits)
+	ofAll := dist.BinomialChances(int(turns), hits)
 	s.patterns = []*pattern{{chance: ofAll[1]}}
 	for i, part := range s.parts {
 		for count := 1; count <= len(part.turns); count++ {
@@ -84,17 +84,9 @@ func newShock(hits float64, turns int64, parts []Part, only Part) *shock {
 	return s
 }
 
-// binomial returns the chances that exactly and at least k of n are struck. It only adds and multiplies
-// positive numbers, so small chances keep their digits, and all processors give the same bits.
+// binomial returns the chances that exactly and at least k of n are struck.
 func binomial(n int, p float64) (exactly, atLeast []float64) {
-	exactly, atLeast = make([]float64, n+1), make([]float64, n+2)
-	exactly[0] = 1
-	for size := 1; size <= n; size++ {
-		for k := size; k > 0; k-- {
-			exactly[k] = float64(exactly[k]*(1-p)) + float64(exactly[k-1]*p)
-		}
-		exactly[0] *= 1 - p
-	}
+	exactly, atLeast = dist.BinomialChances(n, p), make([]float64, n+2)
 	for k := n; k >= 0; k-- {
 		atLeast[k] = atLeast[k+1] + exactly[k]
 	}

@@ -66,20 +66,10 @@ func (s state) downtime(q Quorum) (sum float64) {
 
 // binomialTail returns the probability of a quorum among machines that are each down with probability p.
 func binomialTail(q Quorum, p float64) (sum float64) {
-	ways := 1.0 // to choose the k that are down
-	for k := q.Of; k >= q.Down; k-- {
-		sum += float64(ways * power(p, k) * power(1-p, q.Of-k))
-		ways = ways * float64(k) / float64(q.Of-k+1)
+	for _, chance := range dist.BinomialChances(q.Of, p)[q.Down:] {
+		sum += chance
 	}
 	return sum
-}
-
-func power(x float64, n int) float64 {
-	product := 1.0
-	for range n {
-		product *= x
-	}
-	return product
 }
 
 // Seconds is a time that may exceed the 292 years of a time.Duration.
