@@ -60,6 +60,9 @@ func TestWhatDeletesExplain(t *testing.T) {
 			if rule.JudgesDeletes() {
 				want = map[bool]Status{false: NoViolation, true: Violated}[old]
 			}
+			if rule.Name == sequentialRule { // another client's delete may come at any time
+				want = searchAllOrders(h, sentBefore)
+			}
 			if got := rule.Judge(h, 0); got.Status != want {
 				t.Errorf("%v, want %v for\n%v", got, want, h)
 			}
