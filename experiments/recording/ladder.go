@@ -86,7 +86,10 @@ func judgeLadder(file string, in *history.Import, steps int64) (all Judgement, s
 		if all.Name == "" {
 			all = j
 		}
-		levels, worst, untested = append(levels, level), max(worst, level.Status), untested || j.Untested
+		levels, worst = append(levels, level), max(worst, level.Status)
+		if rule.Name == ladder[1] { // it is the strictest rule that follows a client
+			untested = j.Untested
+		}
 	}
 	if all.Status != check.NoViolation {
 		all.Explains = all.Rule

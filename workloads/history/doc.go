@@ -39,6 +39,7 @@
 //	write-many k3 k5 8  -> ok | fail | unknown
 //
 // and remarks may follow: late, node=N, cause=SOURCE:COUNT, a quoted reason.
+// The value 0 is nil, that of an empty key.
 //
 // A transaction has its statements in braces. If it committed, each read has the list
 // that it returned. The answer mismatch says that it was rolled back.
