@@ -13,8 +13,14 @@ import (
 // that, so the lab can show it as if it were one. An author's name cannot begin with an underscore.
 const bare = "_bare"
 
-func bareLabel() Text {
+func solutionLabel() Text {
 	return inBoth(func(l language.Language) string { return l.Format("Your solution") })
+}
+
+// hasLostLabel tells whether edits have made the author's label of a variant untrue. Its name would be no better.
+func hasLostLabel(file *experiments.File, trusted Labels, variant string) bool {
+	_, isTrusted := trusted.Variants[variant]
+	return !isTrusted && course.LabelsOf(file.Tree).Variants[variant] != ""
 }
 
 // graded returns the name under which the lab shows what a challenge grades.

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"nines/experiments"
@@ -16,6 +17,17 @@ func TestEveryChallengeCanShowWhatItGrades(t *testing.T) {
 		o, err := NewSession(registry).Open(Source{Name: name, Text: string(raw), Shown: []string{variant}})
 		if err != nil || !slices.Equal(o.Shown, []string{variant}) || o.Labels.Variants[variant].English == "" {
 			t.Errorf("%s grades %q, but shows %q: %v", name, variant, o.Shown, err)
+		}
+	}
+}
+
+func TestAnEditedVariantOfAChallengeIsCalledTheSolution(t *testing.T) {
+	raw, _ := registry.Open(experiments.Lessons, "base")
+	edited := strings.Replace(string(raw), "hints: off", "hints: coordinator", 1)
+	for text, want := range map[string]string{string(raw): "No repair", edited: "Your solution"} {
+		o, err := NewSession(registry).Open(Source{Name: "base", Text: text, Opened: string(raw)})
+		if err != nil || o.Labels.Variants["nothing"].English != want {
+			t.Errorf("the labels are %v, want %q: %v", o.Labels.Variants, want, err)
 		}
 	}
 }

@@ -226,7 +226,8 @@ func (l *layout) addMachine(n *nodes.Node, m glance.Machine) {
 			b.Hints = append(b.Hints, Hint{l.world.MachineName(h.For), h.Value})
 		}
 	} else {
-		if b.Note, b.Parts, b.Hints = (Text{}), nil, nil; b.Role.English != m.Role {
+		b.Note, b.Parts, b.Hints = Text{}, nil, nil
+		if b.Role.English != m.Role {
 			b.Role = Text{}
 		}
 	}

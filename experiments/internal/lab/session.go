@@ -41,7 +41,10 @@ func (s *Session) Open(source Source) (Outline, error) {
 	o := outline(r, shown, s.registry)
 	o.Labels = source.labels(file, s.registry)
 	if slices.Contains(o.Shown, bare) || o.Challenge != nil && o.Challenge.Variant == bare {
-		o.Labels.Variants[bare] = bareLabel()
+		o.Labels.Variants[bare] = solutionLabel()
+	}
+	if o.Challenge != nil && hasLostLabel(file, o.Labels, o.Challenge.Variant) {
+		o.Labels.Variants[o.Challenge.Variant] = solutionLabel()
 	}
 	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
 	if first := s.panes[0]; !isConnected(first.calls) && !shown[0].Computed() { // a graph would show little
