@@ -54,6 +54,11 @@ majority,operation,Ann,write x = 1: refused,`, "majority,operation,user 2,read x
 	demand(t, drawn[0].Alt, "apart (Ann write x = 1; user 2 read x: nothing; linearizable: no; causal: not tested)")
 }
 
+func TestHistoryNamesTheMachinesOfAUserWhoMoves(t *testing.T) {
+	drawn, _ := figures.Draw(execute(t, strings.Replace(scripted(twoChecks), "user: 2", "user: 1", 1), run.Options{}))
+	demand(t, written(t, drawn[0], figures.CSV), "apart,operation,Ann,write x = 1 (A1),", "apart,operation,Ann,read x: nothing (B1),")
+}
+
 func TestHistoryInChineseKeepsItsTable(t *testing.T) {
 	r := execute(t, scripted(twoChecks), run.Options{})
 	english, _ := figures.Draw(r)

@@ -43,7 +43,7 @@ func (w HistoryWords) User(h activity.History, user activity.User) string {
 	return w.own(name(English), name(w.Language))
 }
 
-// Operation labels a bar: "write x = 1", "read x: nothing".
+// Operation labels a bar: "write x = 1", "read x: nothing". For a user who moves, it adds the machine.
 func (w HistoryWords) Operation(op activity.Operation) string {
 	l := w.Language
 	label := w.word(op.Verb) + " " + w.own(English.Format("key {1}", op.Key), l.Format("key {1}", op.Key))
@@ -57,10 +57,13 @@ func (w HistoryWords) Operation(op activity.Operation) string {
 	case ask.Unknown:
 		response = "no response"
 	}
-	if response == "" {
-		return label
+	if response != "" {
+		label = l.Format("{1}: {2}", label, w.word(response))
 	}
-	return l.Format("{1}: {2}", label, w.word(response))
+	if op.Machine != "" {
+		label = l.Format("{1} ({2})", label, w.own(op.Machine, op.Machine))
+	}
+	return label
 }
 
 // Check states a verdict: "causal: yes".

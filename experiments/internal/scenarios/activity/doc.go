@@ -21,7 +21,7 @@
 //	3            0            up to seven more bytes of its name, as a big-endian number
 //	4            0            the same, of the name of its site
 //	5 + reach    a place      bytes that went to the place of that number, from 0
-//	8 + flags    beginning    length of a task; flags is 4 × phase + 2 if backup + 1 if wasted
+//	9 + flags    beginning    length of a task; flags is 4 × phase + 2 if backup + 1 if wasted
 //
 // Names are stored because they are known only once a simulation is set up, and
 // nines plot draws a folder without simulating.
@@ -32,7 +32,7 @@
 //	1            verdict      operations in all; the verdict is 0 undecided, 1 holds, 2 violated, 3 untested
 //	2            0            the number of a user: the next samples belong to that user
 //	3            0            more of the name of the user's workload
-//	4, 5, 6, 7   0            more of the last operation's verb, keys, argument and result
+//	4 to 8       0            more of the last operation's verb, keys, argument, result and machine
 //	8 + flags    beginning    length of an operation; flags is 2 × (0 ok, 1 refused, 2 unknown) + 1 if in the witness
 //
 // # Glossary

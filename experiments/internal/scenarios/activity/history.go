@@ -40,6 +40,7 @@ type Operation struct {
 	Key      string // "3", or "3, 5" if it has several
 	Argument string // the value that was sent, if any
 	Result   string // the response in a word or two, if it says more than the outcome
+	Machine  string // that was asked, if the user has also asked another
 	IsMarked bool   // it is in the witness of the check that is marked
 }
 
@@ -47,7 +48,7 @@ type Operation struct {
 type Check struct {
 	Rule       string
 	Verdict    experiments.Verdict
-	IsUntested bool // it holds only because no user completed two operations
+	IsUntested bool // it holds, but the check did not compare the steps of the users
 	IsMarked   bool // it is the last check with a witness
 }
 
@@ -60,7 +61,8 @@ const (
 	tagKey       = 5
 	tagArgument  = 6
 	tagResult    = 7
-	tagOperation = 8 // plus the flags
+	tagMachine   = 8
+	tagOperation = 9 // plus the flags
 )
 
 // The flags of an operation: one bit, with the outcome in the bits above it.
@@ -79,7 +81,7 @@ var (
 )
 
 // operationSamples is a rough number of samples per operation, including its words and its user.
-const operationSamples = 8
+const operationSamples = 10
 
 // HistorySeries returns the series that records the history behind a check in the first run.
 func HistorySeries(e experiments.Expression) experiments.Series {
@@ -106,7 +108,7 @@ func operations(e experiments.Expression, o *experiments.Observation) []experime
 		return t
 	}
 	q := o.Scenario.Evaluate(e, o)
-	// The only obstacle of a check that holds is that it had nothing to compare.
+	// A check that holds has an obstacle only if it did not compare the steps of the users.
 	verdict := Check{Verdict: q.Verdict, IsUntested: q.Verdict == experiments.Holds && q.Obstacle != ""}
 	t.put(tagHistory, int64(slices.Index(verdicts, verdict)), int64(len(all)))
 	byUser := func(a, b history.Op) int {
@@ -124,6 +126,10 @@ func operations(e experiments.Expression, o *experiments.Observation) []experime
 		}
 		t.put(tagOperation+flags, int64(op.Invoke.Sub(sim.Start)), int64(min(op.Return, o.End).Sub(op.Invoke)))
 		t.words(&op)
+		asksAnother := func(other history.Op) bool { return byUser(op, other) == 0 && other.Node >= 0 && other.Node != op.Node }
+		if op.Node >= 0 && slices.ContainsFunc(all, asksAnother) {
+			t.text(tagMachine, o.Machines[op.Node])
+		}
 	}
 	return t
 }
@@ -202,6 +208,8 @@ func readHistory(samples []experiments.Sample) (h History, verdict Check) {
 			h.Operations[at].Key += letters(s.Num)
 		case s.Den == tagArgument:
 			h.Operations[at].Argument += letters(s.Num)
+		case s.Den == tagMachine:
+			h.Operations[at].Machine += letters(s.Num)
 		case s.Den == tagResult:
 			h.Operations[at].Result += letters(s.Num)
 		}
