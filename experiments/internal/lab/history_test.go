@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,7 +34,8 @@ load:
 measure: {to: 3s}
 figures: [{kind: history, y: linearizable(story), names: {key 100: x}}]`
 	h := sitDown(t, text).survey().Records[0].History
-	if want := "user 1 write x = 1; user 2 read x: 1; linearizable: yes"; h == nil || h.told() != want {
+	const want = "user 1 write x = 1; user 2 read x: 1; linearizable: yes"
+	if h == nil || h.told() != want {
 		t.Fatalf("the history is %+v, want %s", h, want)
 	}
 	if got := h.Lanes[1].Bars[0]; got.Label.Chinese != "读 x：1" || got.From != 2e6 {
@@ -75,11 +77,12 @@ func TestCaptionsOfConsistency(t *testing.T) {
 	ann, cat := historyOf(v.file, v.at(0).run(leftPane)).Lanes[0], historyOf(v.file, v.run(leftPane)).Lanes[1]
 	v.claims("has ended before Cat reads", ann.Bars[0].To < cat.Bars[0].From)
 
-	v.at(4).says("takes %.0f ms on average", 1000*v.measure(leftPane, "latency(c, before cut)"))
+	v.at(4).says("takes %.0f ms, averaged", 1000*v.measure(leftPane, "latency(c, before cut)"))
 	v.says("reads in %.0f ms", 1000*v.measure(rightPane, "latency(c, reads, before cut)"))
 	v.means("its writes still wait", v.measure(rightPane, "latency(c, writes, before cut)"), 0.05, 0.1)
 	linearizable := v.measure(leftPane, "yield(c, during cut)")
-	v.at(5).means("the linearizable one at once", linearizable, 0, 0)
+	v.at(5).means("as a linearizable one must", linearizable, 0, 0)
 	v.means("soon stops serving", v.measure(leftPane, "yield(c, during cut)"), 0.001, 0.05)
 	v.means("serves every request", v.measure(rightPane, "yield(c, during cut)"), 1, 1)
+	v.claims("with stale data", slices.ContainsFunc(v.scene(rightPane).Boxes, func(b Box) bool { return b.Stale }))
 }

@@ -165,9 +165,9 @@ tour:
   - {at: end of slow, after: 400ms, show: [causal, eventual], variant: eventual, point: history,
      say: "Bob reads Ann's question x, and writes the reply y. Cat sees the reply, but not the question. This is not even causal. The store promises only that its replicas agree in the end."}
   - {at: cut, before: 100ms, point: [latency(c), "latency(c, reads)"],
-     say: "Now users send many requests. At C, the linearizable store takes 76 ms on average. The sequential store reads in 1 ms, but its writes still wait for other sites."}
+     say: "Now users send many requests. At C, the linearizable store takes 76 ms, averaged over all of them. The sequential store reads in 1 ms, but its writes still wait for other sites."}
   - {at: end of cut, before: 500ms, show: [sequential, causal], point: yield(c),
-     say: "A partition cuts C off. The sequential store soon stops serving there, and the linearizable one at once. The causal store serves every request, and stays causal while users keep to their replica."}
+     say: "A partition cuts C off. The sequential store soon stops serving there, as a linearizable one must. The causal store serves every request, but with stale data, and is causal only while users keep to their replica."}
 challenge:
   task: >-
     The causal store is fast, but other replicas get a write only in the next round of

@@ -97,7 +97,7 @@ tour:
      say: "Eventually consistent: within two seconds, the replicas of all keys have converged. But the write of 1091 was acknowledged, and it is gone."}
   - {at: end of cut, after: 3500ms, show: [hints, siblings], key: 312,
      define: {siblings: {systems.store: {kind: multi, data: siblings}}},
-     say: "The second store has several primaries. It gets the same two writes and keeps both 1091 and 1098, as siblings: no write is lost, but a client must merge them."}
+     say: "The second store, with a replica on every machine, detects conflicts. It gets the same two writes and keeps both 1091 and 1098, as siblings: no write is lost, but a client must merge them."}
   - {at: start, after: 19s, variant: read-repair, follow: {load: readers, outcome: stale, then: 200ms},
      say: "Without hints, something else must repair the replicas. Read repair waits for a reader: this read gets a stale value, but the stale replica is then updated."}
   - {at: end, variant: read-repair, point: [copies of keys, divergent(store)],
