@@ -109,7 +109,22 @@ func MostTelling(r *run.Result) (v *run.Variant, one run.Run, rule string, ok bo
 	return best.variant, best.run, best.expression.Text, true
 }
 
-func (e evidence) compare(other evidence) int { return e.telling() - other.telling() }
+// compare prefers the counterexample to an expectation that has failed, and then the more telling one.
+func (e evidence) compare(other evidence) int {
+	switch {
+	case e.failsExpectation() == other.failsExpectation():
+		return e.telling() - other.telling()
+	case e.failsExpectation():
+		return 1
+	}
+	return -1
+}
+
+func (e evidence) failsExpectation() bool {
+	return slices.ContainsFunc(e.variant.Expectations, func(x run.Expectation) bool {
+		return x.Status == run.Failed && x.Expression.Text == e.expression.Text
+	})
+}
 
 // telling orders counterexamples: three operations can show that a value was
 // seen again after it had been replaced; two show less, and more than three
@@ -258,7 +273,7 @@ func newNarrator(e evidence) *narrator {
 // needsClients tells whether a rule follows each client, and its witness has several of one workload.
 func needsClients(e evidence) bool {
 	followsClients := func(r check.Rule) bool {
-		return strings.HasPrefix(e.expression.Text, r.Name+"(") && r.Name != "linearizable"
+		return strings.HasPrefix(e.expression.Text, r.Name+"(") && r.FollowsClients()
 	}
 	hasFellow := func(a history.Op) bool {
 		return slices.ContainsFunc(e.Witness, func(b history.Op) bool { return a.Group == b.Group && a.Client != b.Client })

@@ -17,6 +17,9 @@ func (r Rule) JudgesDeletes() bool {
 	return r.Name == linearizable || r.Name == sequentialRule || r.Name == readYourWrites
 }
 
+// FollowsClients tells whether one of [Rules] depends on which client sent an operation.
+func (r Rule) FollowsClients() bool { return r.Name != linearizable }
+
 // Rules returns all of them, the strictest first.
 func Rules() []Rule {
 	return []Rule{
