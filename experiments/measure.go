@@ -227,7 +227,7 @@ type Quantity struct {
 	// Open is how many of a Share's Den still wait for their outcome. They are not in Num.
 	Open int64
 	// Obstacle is why the value is Unknown or the verdict Undecided, if that changes the advice.
-	// With the verdict Holds, it is why the check has tested nothing.
+	// With the verdict Holds, it is why the check has tested less than it seems.
 	Obstacle Obstacle
 
 	Spells []Spell // of a Recovery: all that there were in this run

@@ -57,7 +57,11 @@ func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experi
 				return quantityOf(once)
 			}
 		}
-		return quantityOf(verdict)
+		q := quantityOf(verdict)
+		if q.Verdict == experiments.Holds && rule.FollowsClients() && stepsOverlap(whole, store.Name, of) {
+			q.Obstacle = fates.OverlappingSteps
+		}
+		return q
 	})
 }
 

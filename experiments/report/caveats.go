@@ -22,7 +22,8 @@ func Caveats(r *run.Result) caveat.List {
 		return slices.Concat(run.Caveats(r.Of(i)...), judge.FixedInputs(s), judge.Unmodelled(s))
 	})
 	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
-	return slices.Concat(all, withheld(r), unfulfilled(r), sessionless(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
+	all = slices.Concat(all, blindChecks(r, fates.NoSession, caveat.NoSession), blindChecks(r, fates.OverlappingSteps, caveat.OverlappingSteps))
+	return slices.Concat(all, withheld(r), unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
 }
 
 // acrossVariants joins the caveats of each variant or point.
@@ -136,11 +137,11 @@ func mayBeRare(f *experiments.Fault) bool {
 	return f == nil || f.Life != nil || f.Every != nil || f.Follows != ""
 }
 
-// sessionless names the checks that have tested nothing, of the first variant that has any.
-func sessionless(r *run.Result) caveat.List {
+// blindChecks names the checks with one run.Metric.Blindness, of the first variant that has any.
+func blindChecks(r *run.Result, blindness experiments.Obstacle, code caveat.Code) caveat.List {
 	of := func(v run.Variant) (checks []string) {
 		for _, m := range v.Metrics {
-			if m.Sessionless() {
+			if m.Blindness() == blindness {
 				checks = append(checks, m.Expression.Text)
 			}
 		}
@@ -154,7 +155,7 @@ func sessionless(r *run.Result) caveat.List {
 		if slices.ContainsFunc(r.Variants, func(other run.Variant) bool { return of(other) == nil }) {
 			where = with(r, &r.Variants[i])
 		}
-		return caveat.Of(caveat.NoSession, checks, where)
+		return caveat.Of(code, checks, where)
 	}
 	return nil
 }

@@ -11,7 +11,6 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/vocabulary/contract"
-	"nines/experiments/internal/vocabulary/fates"
 	"nines/experiments/run"
 )
 
@@ -40,7 +39,7 @@ func (c *columns) gaps(r run.Run) (rows [][]string) {
 			if q.Obstacle != "" || obstacleFromText(q) != "" { // an empty code keeps readers from guessing one
 				rows = append(rows, append(c.who(r), gapObstacle, text, string(q.Obstacle)))
 			}
-		} else if q.Obstacle == fates.NoSession {
+		} else if q.Verdict == experiments.Holds && q.Obstacle != "" {
 			rows = append(rows, append(c.who(r), gapObstacle, text, string(q.Obstacle)))
 		}
 		if q.Open > 0 {

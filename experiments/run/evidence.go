@@ -27,6 +27,7 @@ func (m *Metric) gaps(q experiments.Quantity) {
 	if q.Obstacle == fates.NoSession {
 		m.sessionless++
 	}
+	m.overlapped = m.overlapped || q.Obstacle == fates.OverlappingSteps
 	if m.made++; q.Defined() {
 		m.Open, m.cases = m.Open+q.Open, m.cases+float64(q.Den)
 	}
@@ -41,12 +42,22 @@ func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 || m.Computed }
 // Untested tells whether the value is unknown in some runs because nearly all work was declined.
 func (m Metric) Untested() bool { return m.obstacle == fates.AllDeclined }
 
-// Sessionless tells whether a check that compares the operations of a client has tested nothing,
-// because in no run did a client read after another operation.
-func (m Metric) Sessionless() bool { return m.sessionless > 0 && m.sessionless == m.Runs }
+// Blindness returns why a check that follows each client has tested less than it seems, or "".
+func (m Metric) Blindness() experiments.Obstacle {
+	switch {
+	case m.overlapped:
+		return fates.OverlappingSteps
+	case m.sessionless > 0 && m.sessionless == m.Runs:
+		return fates.NoSession
+	}
+	return ""
+}
 
-// sessionlessAdvice is why an expectation on a Sessionless metric is undecided.
-const sessionlessAdvice = "No client read after another operation of its own. In a script, give the steps of one client the same user."
+// blindnessAdvice says why an expectation on such a check is undecided.
+var blindnessAdvice = map[experiments.Obstacle]string{
+	fates.NoSession:        "No client read after another operation of its own. In a script, give the steps of one client the same user.",
+	fates.OverlappingSteps: "A user began a step before an earlier one had ended. Give that step a later time.",
+}
 
 // Bounds returns the interval of a number, widened by all that the waiting work and the runs with
 // an unknown value can come to. Such a run weighs as much as an average one.
@@ -135,8 +146,8 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 		return "No request both began and reached its deadline in that period. Use a longer period or a shorter deadline."
 	case m.Runs == 0:
 		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name
-	case m.Sessionless():
-		return sessionlessAdvice
+	case m.Blindness() != "":
+		return blindnessAdvice[m.Blindness()]
 	case x.Not:
 		return "More --replications or nines hunt may find a violation."
 	case m.Computed:
@@ -209,8 +220,8 @@ func (v *Variant) strictly(x Expectation) Expectation {
 	case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
 	case len(v.Unstruck) > 0:
 		x.Status, x.Why = Undecided, "A fault never occurred. Longer runs or nines year may decide it."
-	case v.Metrics[x.Metric].Sessionless():
-		x.Status, x.Why = Undecided, sessionlessAdvice
+	case v.Metrics[x.Metric].Blindness() != "":
+		x.Status, x.Why = Undecided, blindnessAdvice[v.Metrics[x.Metric].Blindness()]
 	case few:
 		x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
 	}

@@ -49,6 +49,7 @@ type Metric struct {
 
 	obstacle    experiments.Obstacle // of that run
 	sessionless int64                // runs in which a check has the obstacle fates.NoSession
+	overlapped  bool                 // in some run it has the obstacle fates.OverlappingSteps
 }
 
 // Status is what the runs say of an expectation.

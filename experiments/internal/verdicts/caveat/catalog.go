@@ -69,6 +69,11 @@ var major = []entry{
 		remedy: "In a script, give the steps of one client the same user.",
 	},
 	{
+		code: OverlappingSteps, direction: Optimistic,
+		text:   "The {check|checks} {few} took some steps of one user as concurrent{1}, because one began before another had ended.",
+		remedy: "To order them, give the second step a later time.",
+	},
+	{
 		code: Unstruck, direction: Optimistic,
 		text:   "The {fault|faults} {few-names} never occurred{1}.",
 		remedy: "{2}",

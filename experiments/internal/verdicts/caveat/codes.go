@@ -22,6 +22,7 @@ const (
 	Unfinished        Code = "unfinished-run"
 	ScarceStock       Code = "scarce-stock"
 	NoSession         Code = "no-session"
+	OverlappingSteps  Code = "overlapping-steps"
 	Unstruck          Code = "fault-never-struck"
 	TooFewRequests    Code = "too-few-requests"
 	UnknownInRuns     Code = "unknown-in-some-runs"

@@ -15,8 +15,11 @@ const (
 	OwnRemedy    experiments.Obstacle = "remedy"   // the Reason says what would decide it
 )
 
-// NoSession marks a verdict that holds only because its rule had nothing to compare; see check.Verdict.Untested.
-const NoSession experiments.Obstacle = "no-session"
+// The obstacles that make the verdict Holds say little, for a rule that follows each client.
+const (
+	NoSession        experiments.Obstacle = "no-session"        // see check.Verdict.Untested
+	OverlappingSteps experiments.Obstacle = "overlapping-steps" // a user of a script began a step before an earlier one had ended
+)
 
 // UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
 const UntestedReason = "nearly all was declined"
