@@ -44,6 +44,7 @@ var labels = map[string]string{
 	"systems.*.hints":                  "Hinted handoff of *",
 	"systems.*.repair":                 "Read repair of *",
 	"systems.*.anti-entropy":           "Anti-entropy interval of *",
+	"systems.*.send":                   "Replication messages of *",
 	"systems.*.heartbeat":              "Heartbeat interval of *",
 	"systems.*.lease":                  "Lease of *",
 	"systems.*.timeout":                "Timeout of *",
