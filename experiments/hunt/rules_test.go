@@ -110,6 +110,14 @@ func TestARuleOfSessionsNeedsAClientWithTwoOperations(t *testing.T) {
 	}
 }
 
+func TestStepsThatOverlapAreNoSession(t *testing.T) {
+	const together = "script: [{at: 1s, user: 1, write: 1}, {at: 1s, user: 1, read: 1}]"
+	r := unshrunk(t, 2, "load.users={open: ~, keys: ~, "+together+"}", "expect=[read-your-writes(store)]")
+	if !strings.HasPrefix(r.Undecided(), "read-your-writes(store) could be checked in 0 of 2") {
+		t.Errorf("found %+v, undecided: %q", r.Found, r.Undecided())
+	}
+}
+
 func TestAShrunkScriptKeepsItsSites(t *testing.T) {
 	const moving = `
 sites: {A: 1, B: 1}

@@ -58,7 +58,9 @@ func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experi
 			}
 		}
 		q := quantityOf(verdict)
-		if q.Verdict == experiments.Holds && rule.FollowsClients() && stepsOverlap(whole, store.Name, of) {
+		// A check that tested nothing keeps that obstacle, by which a hunt knows that it has no verdict.
+		testedSessions := q.Verdict == experiments.Holds && q.Obstacle == "" && rule.FollowsClients()
+		if testedSessions && stepsOverlap(whole, store.Name, of) {
 			q.Obstacle = fates.OverlappingSteps
 		}
 		return q
