@@ -42,10 +42,13 @@ func (d *demoted) idleReads() string {
 	if d.connections == "follow" {
 		return "connections is follow"
 	}
-	if d.store != nil && d.store.readsAt != protocol.AtPrimary {
+	if d.store == nil {
+		return ""
+	}
+	if d.store.readsAt != protocol.AtPrimary {
 		return "the store's key reads already lets standbys serve reads"
 	}
-	return ""
+	return d.store.withoutPromotions()
 }
 
 func (o *options) demotedParam() param.Param {
