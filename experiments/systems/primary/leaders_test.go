@@ -152,3 +152,21 @@ func TestAFormerPrimaryBehindABalancerServesReads(t *testing.T) {
 		scenariotest.Expect(t, systems.Builtin(), text, "yield(u) = 100%", "load.u={pool: 1, reads: 100%}", "measure.from=30s")
 	}
 }
+
+func TestReadsAfterADemotionThatNeverComesGetAWarning(t *testing.T) {
+	const written = "primary, replicas: 2, route: dns, demoted: {connections: keep, reads: true}"
+	for name, c := range map[string]struct {
+		db, faults string
+		warns      bool
+	}{
+		"no promotion":        {written + ", failover: false", "", true},
+		"failover":            {written + ", failover: true", "", false},
+		"switchover":          {written + ", failover: false", "f: {transfer: db, at: 10s, for: 1s}", false},
+		"a product's default": {"postgres, replicas: 2, route: dns, failover: false", "", false},
+	} {
+		warnings := scenariotest.Decode(t, systems.Builtin(), storeUnder(c.db, c.faults), "load.u.pool=1").Warnings
+		if strings.Contains(strings.Join(warnings, " "), "no standby is promoted") != c.warns {
+			t.Errorf("%s: the warnings are %q", name, warnings)
+		}
+	}
+}
