@@ -22,6 +22,8 @@ type scheduling struct {
 	onPool bool // known after the check
 }
 
+const noSharedNodes = "each pod has a machine of its own, without a node-pool or pods-per-machine"
+
 func (d *deploy) schedulingParams() []param.Param {
 	rule := func(into *scheduler.AntiAffinity) param.Value {
 		return param.Choice(into, "preferred node zone", scheduler.Preferred, scheduler.OnePerNode, scheduler.OnePerZone)
@@ -33,19 +35,29 @@ func (d *deploy) schedulingParams() []param.Param {
 			Doc: "maximum number of pods on each of the service's own machines and spares. Kubernetes allows 110. " +
 				"To share nodes with other services, run the service on a `node-pool` instead; default: 1"},
 		{Name: "anti-affinity", Label: "pod anti-affinity", Value: param.Maybe(&d.antiAffinity, rule),
-			Idle: param.Unless(ruleActs, "each pod has a machine of its own, without a node-pool or pods-per-machine"),
+			Idle: param.Unless(ruleActs, noSharedNodes),
 			Doc: "how pods are kept apart; preferred: they are spread across nodes and zones where there is room, as Kubernetes does by default, but can end up on one node; " +
 				"node, zone: two pods never share a node, or a zone, as with required podAntiAffinity. A pod that cannot be placed stays pending; " +
 				"default: `preferred` on a node pool or with `pods-per-machine`, otherwise `node`"},
 		{Name: "zone-skew", Label: "maximum zone skew", Value: param.Int(&d.skewMax.Zone, 1, podsMax),
+			Idle: param.Unless(func() bool { return d.rule() != scheduler.OnePerZone }, "anti-affinity already allows only one pod in each zone"),
 			Doc: "maxSkew of a topology spread constraint by zone, with DoNotSchedule: a new pod stays pending if its zone would exceed the emptiest one by more pods than this. " +
 				"A zone that is down counts as empty, so its pods may not be replaced. Only pods of the same version count; default: no limit"},
-		{Name: "node-skew", Label: "maximum node skew", Value: param.Int(&d.skewMax.Node, 1, podsMax),
-			Idle: param.Unless(func() bool { return d.onPool || d.sharesOwnMachines() }, "each pod has a machine of its own, without a node-pool or pods-per-machine"),
-			Doc:  "like `zone-skew`, for the nodes that pods share; default: no limit"},
+		{Name: "node-skew", Label: "maximum node skew", Value: param.Int(&d.skewMax.Node, 1, podsMax), Idle: d.idleNodeSkew,
+			Doc: "like `zone-skew`, for the nodes that pods share; default: no limit"},
 		{Name: "requests", Label: "resource requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service does not run on a node-pool"),
 			Doc: "resource requests: the CPU and memory that each pod reserves on its node in a `node-pool`. They affect only scheduling"},
 	}
+}
+
+func (d *deploy) idleNodeSkew() string {
+	switch {
+	case !d.onPool && !d.sharesOwnMachines():
+		return noSharedNodes
+	case d.rule() != scheduler.Preferred:
+		return "anti-affinity already allows only one pod on each node"
+	}
+	return ""
 }
 
 type requests struct {

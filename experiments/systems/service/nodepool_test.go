@@ -55,6 +55,7 @@ func TestPodsInZones(t *testing.T) {
 	const zoneAway, half, none = "faults.f={crash: b, at: 5s, for: 50s}", "yield(users, during g) = 50% ± 4%", "yield(users, during g) = 0%"
 	onPool(t, "a pod is replaced in its zone", half, append(zones, "faults.f={crash: web.b1, at: 5s, for: 50s}")...)
 	onPool(t, "one per node", none, append(zones, zoneAway, "systems.web.deploy.anti-affinity=node")...)
+	onPool(t, "one per node, without skew", half, append(zones, zoneAway, "systems.web.deploy={anti-affinity: node, zone-skew: 1}")...)
 	onPool(t, "one per zone", half, append(zones, zoneAway, "systems.web.deploy.anti-affinity=zone")...)
 	onPool(t, "the same without a pool", half, append(zones, zoneAway, "systems.web.deploy.anti-affinity=zone", "systems.web.on=~")...)
 	onPool(t, "a node selector", none+"; yield(apps) = 100%", append(zones, "systems.web.on=pool.a", "systems.api.on=pool.b")...)
@@ -127,6 +128,21 @@ func TestMistakesWithPools(t *testing.T) {
 	} {
 		if _, err := decode.File("pool", []byte(twoOnAPool), []string{setting}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)
+		}
+	}
+}
+
+func TestASkewThatAntiAffinityRulesOutGetsAWarning(t *testing.T) {
+	for deploy, want := range map[string]bool{
+		"{zone-skew: 1, node-skew: 1}":        false,
+		"{zone-skew: 1, anti-affinity: node}": false,
+		"{zone-skew: 1, anti-affinity: zone}": true,
+		"{node-skew: 1, anti-affinity: node}": true,
+		"{node-skew: 1, anti-affinity: zone}": true,
+	} {
+		file := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, "sites={a: 0, b: 0}", "systems.web.deploy="+deploy)
+		if strings.Contains(strings.Join(file.Warnings, "\n"), "anti-affinity already allows") != want {
+			t.Errorf("with %s the warnings are %q", deploy, file.Warnings)
 		}
 	}
 }

@@ -122,8 +122,12 @@ func (f *farm) Members() []nodes.ID { return f.machines }
 func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no database queries, so setting `connections.active` (a limit on concurrent queries) is an error."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key `missing-calls` (known dependencies that the scenario omits) does not affect the simulation. It only adds a caveat to the results."})
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "calls.helper.optional beside calls.helper.wait: false",
-		Reason: "On a call with `wait: false`, `optional` does not affect the simulation. It only decides whether the request counts as completed (`fulfilled`) if that call fails."})
+	for _, call := range []string{"calls.helper", "endpoints.helper.calls.helper"} {
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: call + ".optional beside " + call + ".wait: false",
+			Reason: "On a call with `wait: false`, `optional` does not affect the simulation. It only decides whether the request counts as completed (`fulfilled`) if that call fails."})
+	}
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "deploy.zone-skew beside deploy.anti-affinity: node",
+		Reason: "With `anti-affinity: node`, `zone-skew` makes a difference only if one zone has no node for a new pod while another has a free one."})
 	for _, key := range []string{"branches", "calls.helper.when", "endpoints.helper.calls.helper.when"} {
 		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys `branches` and `when` have an effect only when both are set: `branches` defines random choices per request, and `when` makes a call depend on them."})
 	}
