@@ -377,7 +377,7 @@ func (a *curvesArtist) statement(s *chart.Style, axis answer.CurveAxis, c caveat
 			c.Where[i] = strings.ReplaceAll(a.inWords(s, axis, caveat.QuoteConfiguration(name)), `"`, "")
 		}
 	}
-	return c.StatementIn(s.Language)
+	return c.CaptionIn(s.Language)
 }
 
 // countOf counts the configurations that have some property.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -96,6 +97,20 @@ func TestAcrossNamesTheVariantsUnlessAllAreConcerned(t *testing.T) {
 	all := caveat.Across([]string{"with", "without"}, lists)
 	if len(all) != 2 || all[0].Where != nil || !slices.Equal(all[1].Where, []string{"without"}) || lists[1][0].Where != nil {
 		t.Errorf("%v became %v", lists, all)
+	}
+}
+
+func TestACaptionListsAllConfigurationsOrOnlyTheFirst(t *testing.T) {
+	for want, where := range map[string][]string{
+		`For "a", "b" and "c": `: {"a", "b", "c"},
+		`For "a" and 3 more: `:   {"a", "b", "c", "d"},
+	} {
+		c := caveat.About(caveat.Guessed, "web.service")
+		want += c.Statement()
+		c.Where = where
+		if got := c.CaptionIn(language.English); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 

@@ -97,19 +97,28 @@ func (c Caveat) Statement() string { return c.StatementIn(english{}) }
 
 // StatementIn is Statement in a language.
 func (c Caveat) StatementIn(lang Language) string {
-	return Paragraph(english{}.Text, c.statement(lang)...)
+	return Paragraph(english{}.Text, c.statement(lang, fewNames)...)
 }
 
-// statement returns the pieces of Statement, which are translated separately.
-func (c Caveat) statement(lang Language) []string {
+// CaptionIn is StatementIn for the few lines below a figure. If the configurations concerned are too many to
+// list, it names only the first, which leaves room for the method of the intervals.
+func (c Caveat) CaptionIn(lang Language) string {
+	if len(c.Where) <= fewNames {
+		return c.StatementIn(lang)
+	}
+	return Paragraph(english{}.Text, c.statement(lang, 1)...)
+}
+
+// statement returns the pieces of Statement, which are translated separately. It lists up to most configurations.
+func (c Caveat) statement(lang Language, most int) []string {
 	text := c.say(lang, c.Code.entry().text, c.wording().Text)
 	switch g := grammarOf(lang); {
 	case c.Where == nil:
 		return []string{text}
 	case g != nil:
-		return []string{scope(g, c.Where, fewNames), text}
+		return []string{scope(g, c.Where, most), text}
 	}
-	return []string{lang.Text(Scope(c.Where, fewNames)), text}
+	return []string{lang.Text(Scope(c.Where, most)), text}
 }
 
 // Scope introduces a sentence that applies only to some variants or configurations: `For "a" and "b":`.
@@ -162,7 +171,7 @@ func (l List) sentences(lang Language) (sentences []string) {
 		if l.isBrief(i) {
 			continue
 		}
-		sentences = append(sentences, c.statement(lang)...)
+		sentences = append(sentences, c.statement(lang, fewNames)...)
 		if l.isBrief(i + 1) {
 			sentences = append(sentences, l[i+1].briefly(lang))
 		}
