@@ -96,9 +96,13 @@ func TestValidScenariosRun(t *testing.T) {
 	}
 }
 
-// run returns what a run of the draft observed, or nil if it reached a limit.
+// run returns what a run of the draft observed, or nil if it reached a limit or has no run.
 func run(t *testing.T, d *draft) *experiments.Observation {
 	text := document.Print(d.tree)
+	if d.scenario.Computed() {
+		runCommand(t, d, text)
+		return nil
+	}
 	// The command has no flag that limits events, so a plain run first finds out whether it is cheap.
 	observed, err := d.scenario.Run(sim.Options{Seed: 1, Limits: sim.Limits{Events: eventsMax}})
 	_, isLimit := errors.AsType[*sim.LimitError](err)
@@ -115,11 +119,15 @@ func run(t *testing.T, d *draft) *experiments.Observation {
 			t.Fatalf("%s asked %s for %s, which it does not have\n%s", asking.From, asking.To, verb.Name, text)
 		}
 	}
+	runCommand(t, d, text)
+	return observed
+}
 
-	// The command also computes the measures, and words and draws the answer.
+// runCommand runs the draft with nines run, which also computes the measures, and words and draws the answer.
+func runCommand(t *testing.T, d *draft, text []byte) {
 	folder := t.TempDir()
 	file := filepath.Join(folder, "random.yaml")
-	err = os.WriteFile(file, text, 0o666)
+	err := os.WriteFile(file, text, 0o666)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -129,7 +137,6 @@ func run(t *testing.T, d *draft) *experiments.Observation {
 	if !slices.Contains([]int{cli.Met, cli.Failed, cli.Undecided}, code) {
 		t.Fatalf("exit code %d\n%s\n%s", code, &out, text)
 	}
-	return observed
 }
 
 // foreignVerb returns one that a service or a cache sent to a store that does not have it, or nil. Only some
