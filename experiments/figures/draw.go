@@ -196,7 +196,7 @@ func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenan
 	}
 	var doubts []string // an author's title may state a result
 	if p.Title != "" && len(p.caveats) > 0 {
-		doubts = append(doubts, p.caveats[0].StatementIn(p.style.Language))
+		doubts = append(doubts, p.caveats[0].CaptionIn(p.style.Language))
 	}
 	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 {
 		doubts = append(doubts, p.style.Language.Text("The results differ from the original lesson's, so the title may not hold."))

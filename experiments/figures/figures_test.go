@@ -160,3 +160,18 @@ expect:  [yield(users) >= 99.9%]
 		t.Errorf("the first figure is %+v", drawn[0].Figure)
 	}
 }
+
+func TestACaveatOfManyVariantsNamesOnlyTheFirst(t *testing.T) {
+	const clustered = `
+systems: {db: {kind: redis, settings: {cluster-enabled: "yes"}}}
+load: {users: {calls: db, open: 20/s}}
+measure: {to: 2s}
+study:
+  variants: {a: {}, b: {}, c: {}, d: {}, e: {systems.db.settings.cluster-enabled: "no"}}
+figures: [{kind: timeline, y: yield(users), title: All is well}]
+`
+	const want = `For "a" and 3 more: The setting cluster-enabled`
+	if said := tell(execute(t, clustered, run.Options{Replications: 2})); !strings.Contains(said, want) {
+		t.Errorf("the figure lacks %q:\n%s", want, said)
+	}
+}

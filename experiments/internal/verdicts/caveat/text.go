@@ -93,20 +93,18 @@ func (c Caveat) wording() wording {
 }
 
 // Statement returns the text without the remedy, preceded by the variants concerned unless all are.
-func (c Caveat) Statement() string { return c.StatementIn(english{}) }
-
-// StatementIn is Statement in a language.
-func (c Caveat) StatementIn(lang Language) string {
-	return Paragraph(english{}.Text, c.statement(lang, fewNames)...)
+func (c Caveat) Statement() string {
+	return Paragraph(english{}.Text, c.statement(english{}, fewNames)...)
 }
 
-// CaptionIn is StatementIn for the few lines below a figure. If the configurations concerned are too many to
-// list, it names only the first, which leaves room for the method of the intervals.
+// CaptionIn is Statement in a language, for the few lines below a figure. If the configurations concerned are too
+// many to list, it names only the first, which leaves room for the method of the intervals.
 func (c Caveat) CaptionIn(lang Language) string {
-	if len(c.Where) <= fewNames {
-		return c.StatementIn(lang)
+	most := fewNames
+	if len(c.Where) > fewNames {
+		most = 1
 	}
-	return Paragraph(english{}.Text, c.statement(lang, 1)...)
+	return Paragraph(english{}.Text, c.statement(lang, most)...)
 }
 
 // statement returns the pieces of Statement, which are translated separately. It lists up to most configurations.
