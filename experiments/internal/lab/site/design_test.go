@@ -111,11 +111,21 @@ func (d *designer) checkCommand(sort, file string) {
 	}
 }
 
-// finish waits for the whole answer as long as there is progress.
-func (d *designer) finish(sort string) {
-	for d.settle(); ask[bool](d.tab, fmt.Sprintf(`Boolean($(".%s .partial"))`, sort)); {
-		d.wait(fmt.Sprintf(`!$(".%s .partial") || $(".%[1]s progress").value > %v`, sort, ask[float64](d.tab, fmt.Sprintf(`$(".%s progress").value`, sort))))
+// follow waits for a condition as long as the progress bar of a question moves. A verdict can take minutes on
+// a busy machine, so only a bar that stands still counts as a hang.
+func (d *designer) follow(sort, condition string) {
+	d.Helper()
+	bar := fmt.Sprintf(`$(".%s progress").value`, sort)
+	for !ask[bool](d.tab, "Boolean("+condition+")") {
+		d.wait(fmt.Sprintf("(%s) || %s !== %v", condition, bar, ask[float64](d.tab, bar)))
 	}
+}
+
+// finish waits for the whole answer.
+func (d *designer) finish(sort string) {
+	d.Helper()
+	d.settle()
+	d.follow(sort, fmt.Sprintf(`!$(".%s .partial")`, sort))
 }
 
 // compareShops is the whole way from an empty page to the nines of two designs.
@@ -139,7 +149,7 @@ func (d *designer) compareShops(whole bool) (file string) {
 	}
 	d.use(".ask[value=review]")
 	if d.wait(`$(".review .gists li:first-child b") && text(".review .gists li:last-child b").includes("3.3")`); whole {
-		d.wait(`text(".review .gists li:first-child .good").startsWith("5.")`)
+		d.follow("review", `text(".review .gists li:first-child .good").startsWith("5.")`)
 		d.use(".review .stop")
 		d.checkCommand("review", file)
 	} else {

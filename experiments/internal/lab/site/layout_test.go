@@ -122,15 +122,17 @@ func (b *tab) switchLanguage() {
 	b.wait(`document.documentElement.lang === "en" || !` + working + ` || ` + english + `.length === 0`)
 }
 
-// english lists the words on the page that are not in the data of the scenario, nor names of its machines or units.
+// english lists the words on the page that are not in the data of the scenario, nor names of its machines or units,
+// nor flags, keys and commands that a caveat tells the reader to type.
 const english = `(() => {
 	const names = [...document.querySelectorAll("[data-name], #lessons")].filter((e) => !e.matches(".panel, #charts, .latest")).map((e) => e.dataset.name ?? e.value);
 	if ($(".designing")) names.push(text("#palette, .says, #form code, #form option"), "WAL CPU balancer leader yield");
 	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
 	const keys = $("#text").value.match(/(?<=[{,]\s*)[a-z-]+(?=:)/g) ?? []; // a task may quote them
 	const acronym = $("#lessons").value === "base" ? "BASE Basically Available Soft state Eventually consistent" : ""; // its letters are English
+	const typed = /--soak|hits 或 records|nines explain risks/g;
 	const known = new Set([data, ...keys, ...names, acronym, "nines English YAML RAID DNS Web NameNode DataNode Raft CAP Map sweep review disk min fencing PgUp PgDn"].join(" ").match(/[A-Za-z]{3,}/g));
-	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
+	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").replace(typed, "").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
 })()`
 
 func (b *tab) findEnglish(name string) {

@@ -38,6 +38,7 @@ func TestARemedyIsAppliedAndUndone(t *testing.T) {
 	d.switchLanguage() // and back, so that the catalog is there and no later switch repeats the review
 	d.switchLanguage()
 	d.use(".ask[value=review]")
+	d.follow("review", `$(".raise")?.checkVisibility()`)
 	d.use(".raise")
 	d.wait(`text(".review .headline").includes("misses its goal of 99.99%") && $("#board [data-name=db] .sign.stops")`)
 	whole := os.Getenv("NINES_LONG") != "" // the capacity takes most of a minute
