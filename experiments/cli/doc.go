@@ -32,7 +32,7 @@
 //   - scenario: the name of a shipped one, a path, or - for standard input
 //   - setting: key=value, laid over the scenario as if it had been written there
 //   - finding: what the doctor says of one part of this machine, with its cure
-//   - starter: what init writes, with which docs/extending/tutorial.md begins
+//   - starter: what init writes, with which docs/manual/protocol.md begins
 //
 // Usage follows the conventions of GNU and POSIX for long and short flags (as
 // pflag reads them), https://no-color.org, and sysexits.h for code 70.

@@ -23,7 +23,7 @@ const tutorialSteps = 4
 
 // tutorialSections returns the blocks of each section of the tutorial. The steps come first.
 func tutorialSections(t *testing.T) (sections [][]codeBlock) {
-	for _, section := range strings.Split(projectFile(t, "docs/extending/tutorial.md"), "\n## ")[1:] {
+	for _, section := range strings.Split(projectFile(t, "docs/manual/protocol.md"), "\n## ")[1:] {
 		sections = append(sections, codeBlocks(section))
 	}
 	if len(sections) < tutorialSteps {

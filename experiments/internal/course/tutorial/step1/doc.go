@@ -1,4 +1,4 @@
 // Step1 keeps the values of one machine in memory. It loses them in a crash.
 //
-// docs/extending/tutorial.md explains it.
+// docs/manual/protocol.md explains it.
 package main
