@@ -73,7 +73,7 @@ type System struct {
 type Difference struct {
 	Product string // such as "ZooKeeper"
 	Text    string // what the product does, what the kind does, and which parameter comes closer
-	// When is a condition such as "events(split-brain) > 0"; docs/extending/kinds.md has the operands. A run
+	// When is a condition such as "events(split-brain) > 0"; docs/reference/definitions.md has the operands. A run
 	// that fulfils it prints Text beside its answer. Empty: the difference is only listed.
 	When string
 	// ID names a difference with a condition in the JSON of an answer, so it must stay when Text changes.

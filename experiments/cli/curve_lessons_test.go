@@ -8,37 +8,31 @@ import (
 
 	"nines/experiments/internal/answer"
 	"nines/experiments/scenariotest"
-	"nines/sim/golden"
 )
 
-// TestCurveLessons checks what the lessons say of real rates, and the curve of README.md.
+// TestCurveLessons checks what the lessons say of real rates.
 func TestCurveLessons(t *testing.T) {
 	if !scenariotest.Long() {
 		t.Skip("takes minutes: NINES_LONG=1")
 	}
-	readme := captured(t, `(?m)^\./(nines sweep replicas --year.*)$`, projectFile(t, "README.md"))
+	const command = "nines sweep replicas --year --goal 99.99% # exit code 1"
 	t.Run("replicas", func(t *testing.T) {
-		at, folder := sweptLesson(t, readme, "faults.wear.life")
+		at := sweptLesson(t, command, "faults.wear.life")
 		isAbout(t, at["one 30d"], 2900)
 		isAbout(t, at["three 30d"], 50)
 		isAbout(t, at["five 30d"], 1)
 		if p := at["five 1y"]; int(6000*p.Reference.BadMinutes+0.5) != 3 || p.BadMinutes.Value < 6*p.Reference.BadMinutes {
 			t.Errorf("five replicas have %v bad minutes, and the formula %v", p.BadMinutes, p.Reference.BadMinutes)
 		}
-		curve, err := folder("nines.svg")
-		if err != nil {
-			t.Fatal(err)
-		}
-		golden.Equal(t, "../../docs/pictures/replicas.svg", curve)
 	})
 	t.Run("together", func(t *testing.T) {
-		at, _ := sweptLesson(t, strings.Replace(readme, "--year", "--year --set faults.wear.together=2%", 1), "faults.wear.life")
+		at := sweptLesson(t, strings.Replace(command, "--year", "--year --set faults.wear.together=2%", 1), "faults.wear.life")
 		if p := at["three 30d"]; !p.Missed || p.BadMinutes.Low < 2*50 || int(p.Reference.BadMinutes+0.5) != 48 {
 			t.Errorf("three replicas have %v bad minutes, and the formula %v", p.BadMinutes, p.Reference.BadMinutes)
 		}
 	})
 	t.Run("repair-or-replicate", func(t *testing.T) {
-		at, _ := sweptLesson(t, strings.Replace(readme, "replicas", "repair-or-replicate", 1), "faults.wear.repair")
+		at := sweptLesson(t, strings.Replace(command, "replicas", "repair-or-replicate", 1), "faults.wear.repair")
 		for name, minutes := range map[string]float64{"three 4h": 50, "four 4h": 100, "five 4h": 1, "three 2h": 12} {
 			isAbout(t, at[name], minutes)
 		}
@@ -46,7 +40,7 @@ func TestCurveLessons(t *testing.T) {
 }
 
 // sweptLesson returns the points of a command by their variant and the mean of an axis.
-func sweptLesson(t *testing.T, command, axis string) (map[string]answer.YearPoint, answer.Folder) {
+func sweptLesson(t *testing.T, command, axis string) map[string]answer.YearPoint {
 	d := newDesk(t)
 	d.enter(strings.Replace(command, "--year", "--year -o swept", 1))
 	folder := func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(d.dir, "swept", name)) }
@@ -58,7 +52,7 @@ func sweptLesson(t *testing.T, command, axis string) (map[string]answer.YearPoin
 	for _, p := range c.Points {
 		at[p.Variant+" "+captured(t, `\((.*)\)`, p.Coordinates[axis])] = p
 	}
-	return at, folder
+	return at
 }
 
 // isAbout allows for a tenth, or for the rounding to a whole minute.

@@ -108,13 +108,18 @@ func (d desk) follow(page string, enter func(line string) string) {
 		case language == "text" && !strings.Contains(oneLine(printed), oneLine(text)):
 			d.Errorf("%s shows\n%s\nbut the commands print\n%s", page, text, printed)
 		case written != "":
-			figure, err := os.ReadFile(filepath.Join(d.dir, written))
-			if err != nil {
-				d.Fatalf("%s: %v", page, err)
-			}
-			golden.Equal(d, filepath.Join("../..", path.Dir(page), shown), figure)
+			d.drew(written, path.Join(path.Dir(page), shown))
 		}
 	}
+}
+
+// drew checks that a figure which the commands wrote is the picture that the manual shows.
+func (d desk) drew(figure, picture string) {
+	drawn, err := os.ReadFile(filepath.Join(d.dir, figure))
+	if err != nil {
+		d.Fatalf("%s: %v", picture, err)
+	}
+	golden.Equal(d, filepath.Join("../..", picture), drawn)
 }
 
 // testedElsewhere finds the comment before a block that cannot run on a desk, because it needs

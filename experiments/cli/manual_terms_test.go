@@ -49,7 +49,7 @@ func TestManualUsesTheUsualTerms(t *testing.T) {
 func TestManualGuidesAskAndShowTheOutput(t *testing.T) {
 	t.Parallel()
 	for _, page := range manualPages(t) {
-		if folder := path.Dir(page); folder != "docs/systems" && folder != "docs/questions" {
+		if folder := path.Dir(page); !slices.Contains([]string{"docs/manual", "docs/systems", "docs/questions"}, folder) {
 			continue
 		}
 		text := projectFile(t, page)

@@ -100,6 +100,29 @@ func TestManualLinks(t *testing.T) {
 	}
 }
 
+// A reader of docs/manual is led from each page to the next, in the order of the index.
+func TestManualIsReadInOrder(t *testing.T) {
+	t.Parallel()
+	var order []string
+	for _, m := range regexp.MustCompile(`(?m)^\d+\. \[.*\]\(manual/(\S+)\)`).FindAllStringSubmatch(projectFile(t, "docs/README.md"), -1) {
+		order = append(order, m[1])
+	}
+	if pages, _ := fs.Glob(project, "docs/manual/*.md"); len(pages) != len(order) { // the pattern is well formed
+		t.Fatalf("the index numbers %v, but the pages are %v", order, pages)
+	}
+	for i, page := range order {
+		text := projectFile(t, "docs/manual/"+page)
+		if i+1 < len(order) {
+			if next := captured(t, `\nNext: \[.*\]\((\S+)\)`, text); next != order[i+1] {
+				t.Errorf("%s leads to %s, and the index to %s", page, next, order[i+1])
+			}
+		}
+		if page != "installing.md" && !strings.Contains(text, "\n![") {
+			t.Errorf("%s shows no figure", page)
+		}
+	}
+}
+
 // A block with both required keys is a whole scenario. Others show a part of one.
 func TestManualScenariosDecode(t *testing.T) {
 	t.Parallel()

@@ -1,9 +1,11 @@
 package cli_test
 
 import (
+	"fmt"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -23,9 +25,30 @@ func TestReadme(t *testing.T) {
 	d.enter("test -s results/latest/report.html")
 
 	for _, found := range unchecked(projectFile(t, "README.md"),
-		"Go "+captured(t, `\ngo (\d+\.\d+)`, projectFile(t, "go.mod"))+" or later",
+		append(headlineFigures(t), "Go "+captured(t, `\ngo (\d+\.\d+)`, projectFile(t, "go.mod"))+" or later")...,
 	) {
 		t.Errorf("README.md has %q, which is wrong or which no test checks", found)
+	}
+}
+
+// headlineFigures returns the phrases in which README.md repeats a figure of the evidence pages.
+func headlineFigures(t *testing.T) []string {
+	performance := projectFile(t, "docs/evidence/performance.md")
+	validation := projectFile(t, "docs/evidence/validation.md")
+	rows := func(origin string) int {
+		n, err := strconv.Atoi(captured(t, "\\| `"+origin+"` \\| (\\d+) ", validation))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	independent := rows("closed-form") + rows("measured") + rows("published") + rows("own-model")
+	return []string{
+		"takes " + captured(t, "\\| `nines run three-tier` \\| (\\S+) ", performance) + " CPU seconds",
+		captured(t, `pending \| (\d+),`, performance) + " to " + captured(t, `pending \| .*, (\d+ ns)`, performance),
+		fmt.Sprintf("%d results agree", independent),
+		fmt.Sprintf("Another %d were fitted", rows("fitted")),
+		captured(t, `(within \d+ percentage points) of the real availability`, oneLine(validation)),
 	}
 }
 
@@ -43,8 +66,9 @@ func (d desk) enterInClone(line string) string {
 		captured(d, `(?m)^\t(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
 	case "./nines lab cap": // it does not end, so CI must open it in a browser
 		captured(d, `(?m)^\t(\.ci/lab )`, projectFile(d, ".ci/run"))
-	case "./nines sweep replicas --year --goal 99.99%": // it is slow, so TestCurveLessons runs it
-		return d.enter(command + "--dry-run")
+	case "./nines sweep erasure -o codes": // it is slow, so the long tier runs it in the manual, which has the same picture
+		captured(d, `(?m)^(nines sweep erasure -o codes)$`, projectFile(d, "docs/manual/erasure.md"))
+		return d.enter(command + " --set 'study.only=[{variant: copies}]' --set 'expect=~' --set 'figures=~'")
 	default:
 		return d.enter(line)
 	}

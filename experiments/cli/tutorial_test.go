@@ -185,6 +185,7 @@ func TestTutorialCommands(t *testing.T) {
 	for _, b := range slices.Concat(sections[:tutorialSteps]...) {
 		s.do(b)
 	}
+	s.drew("found.svg", "docs/pictures/protocol.svg")
 	if !scenariotest.Long() {
 		return
 	}

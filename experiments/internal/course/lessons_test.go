@@ -35,9 +35,9 @@ func TestToursLeadAlongThePath(t *testing.T) {
 func TestTheManualGivesThePath(t *testing.T) {
 	quoted := regexp.MustCompile("`([a-z-]+)`")
 	for page, passage := range map[string]string{
-		"start/lab.md":            `\| lesson \| shows \|.*?\n\n`,
-		"teaching/course.md":      `guided path.*?\.\s`,
-		"systems/cap-and-base.md": `The lab answers.*?\.\s`,
+		"start/lab.md":           `\| lesson \| shows \|.*?\n\n`,
+		"teaching/course.md":     `guided path.*?\.\s`,
+		"manual/cap-and-base.md": `The lab answers.*?\.\s`,
 	} {
 		raw, err := os.ReadFile("../../../docs/" + page)
 		if err != nil {

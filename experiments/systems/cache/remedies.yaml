@@ -1,4 +1,4 @@
-# What nines review may try on a cache; see docs/extending/kinds.md.
+# What nines review may try on a cache; see docs/reference/definitions.md.
 
 - id: replicas
   title: Run ${system} on 2 machines

@@ -1,4 +1,4 @@
-# What nines review may try on a store with a primary; see docs/extending/kinds.md.
+# What nines review may try on a store with a primary; see docs/reference/definitions.md.
 
 - id: replicas
   title: Replicate ${system} over ${zones min 3} zones

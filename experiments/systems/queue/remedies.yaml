@@ -1,4 +1,4 @@
-# What nines review may try on a queue; see docs/extending/kinds.md.
+# What nines review may try on a queue; see docs/reference/definitions.md.
 
 - id: quorum-queue
   title: Make ${system} a quorum queue on 3 machines

@@ -1,4 +1,4 @@
-# What nines review may try on a store with quorums; see docs/extending/kinds.md.
+# What nines review may try on a store with quorums; see docs/reference/definitions.md.
 
 - id: copies
   title: Keep 3 replicas of the data of ${system}

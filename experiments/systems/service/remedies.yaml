@@ -1,4 +1,4 @@
-# What nines review may try on a service; see docs/extending/kinds.md.
+# What nines review may try on a service; see docs/reference/definitions.md.
 
 - id: replicas
   title: Run ${system} on 2 machines

@@ -1,4 +1,4 @@
-# What nines review may try on a sharded store; see docs/extending/kinds.md.
+# What nines review may try on a sharded store; see docs/reference/definitions.md.
 
 - id: replicas
   title: Keep 3 replicas of the data of ${system}

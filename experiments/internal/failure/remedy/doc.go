@@ -8,7 +8,7 @@
 //	      └──────────────────────── until the goal is met ◀───────────────────────────────────┘
 //
 // The catalog only proposes. Its conditions save work, and no number of an Advice comes from it.
-// docs/manual/review.md explains the search, and docs/extending/kinds.md the catalog.
+// docs/reference/review.md explains the search, and docs/reference/definitions.md the catalog.
 //
 // # The smallest program
 //

@@ -50,7 +50,7 @@ func (s *subject) holds(condition string) bool {
 
 func (s *subject) fill(text string) string { return product.Fill(text, s.compute) }
 
-// operand returns the value of a word. docs/extending/kinds.md lists the words.
+// operand returns the value of a word. docs/reference/definitions.md lists the words.
 func (s *subject) operand(token string) string {
 	if key, ok := strings.CutPrefix(token, "key("); ok {
 		return cmp.Or(yamledit.Spelled(s.key(strings.TrimSuffix(key, ")"))), unset)

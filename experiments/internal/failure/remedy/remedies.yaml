@@ -1,4 +1,4 @@
-# The remedies for every kind. A kind's own remedies.yaml adds to them; see docs/extending/kinds.md.
+# The remedies for every kind. A kind's own remedies.yaml adds to them; see docs/reference/definitions.md.
 
 # An import gives a container with a restart policy the same keys.
 - id: restart-policy

@@ -4,9 +4,9 @@
 //	settings ──▶ keys, cases ──▶ keys of the kind, under the scenario's own
 //	    └──────▶ differences ──▶ conditions on a run ──▶ Met
 //
-// docs/extending/kinds.md describes the definition and its expressions. A stored scenario holds the definitions
+// docs/reference/definitions.md describes the definition and its expressions. A stored scenario holds the definitions
 // of its products, so that a later correction changes no old result.
 //
 // The file also has all else that nines knows of the product: its other names, and what explain, the designer and
-// the importer need. See [File], and docs/extending/products.md.
+// the importer need. See [File], and docs/reference/definitions.md.
 package product
