@@ -39,7 +39,7 @@ const (
 	// formatCaveats, after 1.0.0, has these differences as values, and their ids and directions in scenario.yaml.
 	// It also has "methods" in summary.json, and the rows "obstacle" of gaps.csv.
 	formatCaveats = formatProducts + 1
-	// formatPoints, after 1.1.0, has points.csv in the folder of a sweep. Variants may have axes of their
+	// formatPoints, from 1.2.0, has points.csv in the folder of a sweep. Variants may have axes of their
 	// own, so the cell of an axis may be empty, and coordinates may lack an axis.
 	formatPoints = formatCaveats + 1
 

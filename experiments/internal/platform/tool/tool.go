@@ -4,7 +4,7 @@ import "strings"
 
 // Version is that of nines. It stands in the source because the build information has
 // none for an archive, and names the user's module when nines is a library.
-const Version = "v1.1.0"
+const Version = "v1.2.0"
 
 // Name is what this program calls itself in the results that it stores.
 const Name = "nines " + Version
