@@ -140,8 +140,11 @@ func (a *app) remarkOn(drawn []figures.Drawn, missing []figures.Missing, f *plot
 	for _, m := range missing {
 		if m.IsRefused && (view.X != experiments.AxisView{} || view.Y != experiments.AxisView{}) {
 			hint := ""
-			if len(drawn) > 1 {
+			switch {
+			case len(drawn) > 1 && f.figure.number == 0:
 				hint = "\n--figure N applies the flags to one figure only"
+			case len(drawn) > 1:
+				hint = "\nthis figure has several files, and the flags apply to all: give each measure its own entry under figures"
 			}
 			return misused("figure %d (%s): %s%s", m.Number, m.Kind, m.Why, hint)
 		}

@@ -24,7 +24,7 @@ type figureFlags struct {
 
 func (f *figureFlags) declare(flags *pflag.FlagSet) {
 	l, v := &f.asked.Labels, &f.asked.View
-	flags.Var(countFlag(&f.number), "figure", "draw only this figure (counted from 1, in the order in which plot lists them)")
+	flags.Var(countFlag(&f.number), "figure", "draw only this figure (counted from 1; files that begin with the same number are one figure)")
 	flags.Var(textFlag(&f.asked.Title, "TEXT", "", "a title"), "title", "the title above the figure, or none")
 	flags.Var(textFlag(&l.X, "TEXT", "", "a label"), "x-label", "the label of the x axis")
 	y := namesFlag(&l.Y)
