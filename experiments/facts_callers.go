@@ -3,23 +3,13 @@ package experiments
 import (
 	"time"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/resilience/breaker"
 	"nines/nodes/resilience/guard"
 	"nines/sim"
 )
-
-// The facts that every load and every system with calls can have.
-const (
-	// RejectionsFact is 1 if the rejections of a bulkhead alone would have opened a breaker that ignores them.
-	RejectionsFact = "ignored-rejections"
-	// HandshakeFact is the greatest nodes.Cluster.HandshakeBackoff of the caller's machines, in whole seconds.
-	HandshakeFact = "handshake-backoff"
-)
-
-// CheckedRerouteFact is 1 for a system whose DNS record its health checks have changed.
-const CheckedRerouteFact = "checked-reroute"
 
 // crowdedCall is a call with a bulkhead, and a breaker that ignores its rejections.
 type crowdedCall struct {
@@ -48,17 +38,17 @@ func (c crowdedCall) wouldOpen() bool {
 	return false
 }
 
-// noteCallerFacts records them for the run so far.
+// noteCallerFacts records the facts that every load and every system with calls can have, for the run so far.
 func (w *World) noteCallerFacts() {
 	for _, c := range w.crowded {
 		if c.wouldOpen() {
-			w.NoteFact(c.caller, RejectionsFact, 1)
+			w.NoteFact(c.caller, caveat.RejectionsFact, 1)
 		}
 	}
 	noteBackoff := func(caller string, machine nodes.ID) {
 		backoff := w.Cluster.HandshakeBackoff(machine)
 		if backoff > 0 {
-			w.NoteFact(caller, HandshakeFact, int64(backoff.Round(time.Second)/time.Second))
+			w.NoteFact(caller, caveat.HandshakeFact, int64(backoff.Round(time.Second)/time.Second))
 		}
 	}
 	for id := range nodes.ID(w.Network.Endpoints()) {

@@ -43,7 +43,7 @@ func (s Skipped) commonsMet(o *experiments.Observation, name string) (met caveat
 }
 
 func (o observed) ignoresRejections() bool {
-	return o.Fact(o.system.Name, experiments.RejectionsFact) > 0
+	return o.Fact(o.system.Name, caveat.RejectionsFact) > 0
 }
 
 // backsOffBriefly tells whether the first few repetitions of a handshake have decided how long a call
@@ -53,7 +53,7 @@ func (o observed) backsOffBriefly() bool {
 		firstDiffering = 3 // seconds after which the model repeats a handshake for the second time
 		longOutage     = sim.Time(15 * time.Second)
 	)
-	if o.Fact(o.system.Name, experiments.HandshakeFact) < firstDiffering {
+	if o.Fact(o.system.Name, caveat.HandshakeFact) < firstDiffering {
 		return false
 	}
 	for _, p := range o.Episodes {
@@ -67,7 +67,7 @@ func (o observed) backsOffBriefly() bool {
 
 // reroutesByDefaultChecks tells whether health checks have changed a DNS record at an interval that nobody chose.
 func (o observed) reroutesByDefaultChecks() bool {
-	if o.Fact(o.system.Name, experiments.CheckedRerouteFact) == 0 {
+	if o.Fact(o.system.Name, caveat.CheckedRerouteFact) == 0 {
 		return false
 	}
 	interval := o.key("route.interval")

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/routing/dns"
@@ -46,7 +47,7 @@ func (r *Route) AddChecker(w *experiments.World, system string, check dns.Check)
 	check.Interval, check.Timeout, check.Fall = r.Interval, r.Timeout, r.Threshold
 	changed := check.Changed
 	check.Changed = func(address nodes.ID) {
-		w.NoteFact(system, experiments.CheckedRerouteFact, 1)
+		w.NoteFact(system, caveat.CheckedRerouteFact, 1)
 		changed(address)
 	}
 	return w.Cluster.Add(nodes.Spec{Name: system + ".checker", Site: experiments.Internet, Boot: func() nodes.Protocol { return dns.NewChecker(check) }})
