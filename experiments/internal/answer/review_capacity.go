@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -79,7 +80,7 @@ func (r Reviewer) atLastingPeak(s *experiments.Scenario) (*experiments.File, *ex
 	changes := []document.Entry{document.NewEntry("load", removed), document.NewEntry("load", loads), document.NewEntry("measure.report", document.NewList())}
 	withoutFaults := slices.Clone(changes)
 	for _, f := range s.Faults {
-		if !f.IsAlways(s.Window) && !s.IsFittedShock(f.Name) {
+		if !f.IsAlways(s.Window) && !faultrate.IsFittedShock(s, f.Name) {
 			withoutFaults = append(withoutFaults, document.NewEntry("faults."+f.Name, removed))
 		}
 	}

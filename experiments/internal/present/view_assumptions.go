@@ -107,8 +107,8 @@ func (v yearView) source(f experiments.Fault, s *experiments.Scenario) layout.Ce
 	switch {
 	case f.Assumed:
 		return layout.Cell{Text: v.say("assumed by nines"), Detail: v.say("a guess, not a measurement"), Tone: layout.Open}
-	case s.FitOf(f.Name) != nil:
-		return layout.Cell{Text: v.say("fitted to records"), Detail: s.FitOf(f.Name).Source}
+	case faultrate.FitOf(s, f.Name) != nil:
+		return layout.Cell{Text: v.say("fitted to records"), Detail: faultrate.FitOf(s, f.Name).Source}
 	case slices.ContainsFunc(s.Ranges, isOfFault):
 		return layout.Cell{Text: v.say("guessed in the scenario"), Detail: v.say("the middle of a range"), Tone: layout.Open}
 	case f.Availability > 0:

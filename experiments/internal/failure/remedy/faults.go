@@ -12,6 +12,7 @@ import (
 	"nines/experiments/internal/failure/rates"
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/scenarios/faultkind"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 	"nines/sim/dist"
@@ -173,7 +174,7 @@ func (d design) moreSites(c *cause) []option {
 		}
 	}
 	for _, f := range d.Faults {
-		if spansSites(f, model) && !d.IsFittedShock(f.Name) {
+		if spansSites(f, model) && !faultrate.IsFittedShock(d.Scenario, f.Name) {
 			tree = widened(tree, &f, added...)
 		}
 	}

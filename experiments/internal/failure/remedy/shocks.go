@@ -6,6 +6,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/experiments/internal/scenarios/faultrate"
 )
 
 // A shock is a fault with the key hits. This file keeps what a remedy adds within the reach of the shocks
@@ -41,7 +42,7 @@ func (d design) escaping(f *experiments.Fault, changed design) (parts []string) 
 	if f.Hits == nil || f.Target.Components || f.Target.Sites != nil {
 		return nil
 	}
-	if d.IsFittedShock(f.Name) { // it has no entry of its own, and reaches whatever its independent failures do
+	if faultrate.IsFittedShock(d.Scenario, f.Name) { // it has no entry of its own, and reaches whatever its independent failures do
 		return nil
 	}
 	for i := range d.Systems {

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/spof"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/year"
 	"nines/sim"
@@ -84,7 +85,7 @@ func (a *asking) strike(mode *year.Mode) *Play {
 	tree := yamledit.With(design.Written, []string{"measure"}, document.NewMap(end))
 	for i, f := range a.scenario.Faults {
 		path := []string{"faults", f.Name}
-		if a.scenario.FitOf(f.Name) != nil { // records has no schedule that could be changed
+		if faultrate.FitOf(a.scenario, f.Name) != nil { // records has no schedule that could be changed
 			tree = yamledit.With(tree, path, f.Node())
 		}
 		switch once := yamledit.At(tree, path...); {

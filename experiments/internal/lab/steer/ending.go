@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/faultrate"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 )
@@ -84,7 +85,7 @@ func (d *actionWriter) endable(e episode, f *experiments.Fault) error {
 	if _, wild := f.Harm.(experiments.Monkey); wild {
 		return fmt.Errorf("the random fault injector (monkey) %q ends its faults itself: wait, or edit its line", f.Name)
 	}
-	if e.world.Scenario.FitOf(f.Name) != nil {
+	if faultrate.FitOf(e.world.Scenario, f.Name) != nil {
 		return fmt.Errorf("fault %q takes its duration from records: wait, or edit its line", f.Name)
 	}
 	if f.Replay != nil {
