@@ -84,7 +84,7 @@ func faultKeys(kind *experiments.FaultKind) []param.Param {
 	table = append(table, schedule...)
 	for i, p := range table {
 		if strings.Contains(p.Label, "%s") {
-			table[i].Label = p.LabelIn(noun)
+			table[i].Label = labelIn(noun, p)
 		}
 	}
 	return table

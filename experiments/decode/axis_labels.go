@@ -179,6 +179,15 @@ func settingWords(steps []string) string {
 // wholeMap are the words for a map that has a name of the author's own.
 const wholeMap = "configuration"
 
+// labelIn returns the display name of a key in a map whose own display name is outer. That is
+// empty for the keys of a system, and for those under a name that the author chose.
+func labelIn(outer string, p param.Param) string {
+	if p.Label == "" {
+		return strings.TrimSpace(outer + " " + strings.ReplaceAll(p.Name, "-", " "))
+	}
+	return strings.TrimSpace(strings.ReplaceAll(p.Label, "%s", outer))
+}
+
 // labelWalk follows a path through tables of keys.
 type labelWalk struct {
 	isPlain   bool
@@ -189,14 +198,14 @@ type labelWalk struct {
 func (w labelWalk) in(table []param.Param, outer string, steps []string) label {
 	p, _ := meantBy(steps[0], table)
 	if p == nil { // as in the results folder of a program that had other kinds
-		return label{words: param.Param{Name: strings.Join(steps, " ")}.LabelIn(outer), isGuess: true}
+		return label{words: labelIn(outer, param.Param{Name: strings.Join(steps, " ")}), isGuess: true}
 	}
 	return w.from(*p, outer, steps[1:])
 }
 
 // from returns the label of what some steps lead to from a key.
 func (w labelWalk) from(p param.Param, outer string, steps []string) label {
-	words, v := p.LabelIn(outer), p.Value
+	words, v := labelIn(outer, p), p.Value
 	switch {
 	case len(steps) == 0 && w.isPlain && v.Shorthand != "":
 		return w.in(v.Inner, words, []string{v.Shorthand})
@@ -233,7 +242,7 @@ func (w labelWalk) isPlace(name string) bool {
 func (w labelWalk) ofSite(steps []string) label {
 	last := len(steps) - 1
 	if p, _ := meantBy(steps[last], rackKeys); p != nil && last > 0 && !w.isPlace(steps[last]) {
-		return label{words: p.LabelIn(""), owners: steps[:last]}
+		return label{words: labelIn("", *p), owners: steps[:last]}
 	}
 	if !w.isPlain {
 		return label{words: wholeMap, preposition: "of", subject: steps[last], owners: steps[:last]}
