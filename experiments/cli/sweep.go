@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim"
@@ -110,7 +111,7 @@ func (r *running) size() string {
 	if r.year != "" {
 		return words.Count(points, "configuration") + " in " + words.Count(len(r.groups), "group") + ", with a simulation limit of " + sim.FormatDuration(r.years.budget) + " in total. The configurations of a group share their simulations of failure modes."
 	}
-	if p.Computed() {
+	if computed.All(p.Points) {
 		return words.Count(points, "configuration") + ", each computed once without a run."
 	}
 	text := words.Count(points, "configuration") + ", " + words.Count(p.Replications, "run") + " each: " + words.Count(points*p.Replications, "run")

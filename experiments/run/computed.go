@@ -67,11 +67,6 @@ func (m Metric) Withheld() string {
 	return m.Interval.How().Name
 }
 
-// Computed tells whether all points are computed, so that nothing is simulated.
-func (p Plan) Computed() bool {
-	return !slices.ContainsFunc(p.Points, func(point experiments.Point) bool { return !point.Scenario.Computed() })
-}
-
 // Computed tells whether all variants were computed, so that the runs stand for nothing.
 func (r *Result) Computed() bool {
 	return !slices.ContainsFunc(r.Variants, func(v Variant) bool { return !v.Scenario.Computed() })

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/computed"
 	"nines/experiments/stats"
 	"nines/sim"
 )
@@ -40,7 +41,7 @@ func NewPlan(f *experiments.File, o Options) Plan {
 			p.Precision = f.Study.Precision
 		}
 	}
-	if p.Computed() { // every replication would give the same values
+	if computed.All(p.Points) { // every replication would give the same values
 		p.Replications, p.Precision = 1, experiments.Precision{}
 	}
 	p.Followed = p.followed()

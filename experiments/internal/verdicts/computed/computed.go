@@ -71,6 +71,11 @@ func Systems(s *experiments.Scenario) (all []System) {
 	return all
 }
 
+// All tells whether all points are computed, so that nothing is simulated.
+func All(points []experiments.Point) bool {
+	return !slices.ContainsFunc(points, func(p experiments.Point) bool { return !p.Scenario.Computed() })
+}
+
 // Setting returns what has made a scenario a computed one, or "" if it is none.
 func Setting(s *experiments.Scenario) string {
 	all := Systems(s)
