@@ -31,14 +31,14 @@ func (r Request) Judge(file string, in *history.Import) (Judgement, error) {
 	} else {
 		j = Judge(file, in, rule, r.Steps)
 	}
-	if r.Order && j.Holds(rule.Name) {
+	if r.Order && j.holds(rule.Name) {
 		j.prove(in, rule, r.Steps)
 	}
 	return j, nil
 }
 
-// Holds reports whether the judgement has found no violation of a rule.
-func (j *Judgement) Holds(rule string) bool {
+// holds reports whether the judgement has found no violation of a rule.
+func (j *Judgement) holds(rule string) bool {
 	i := slices.IndexFunc(j.Levels, func(l Level) bool { return l.Rule == rule })
 	if i >= 0 {
 		return j.Levels[i].Status == check.NoViolation
@@ -121,11 +121,11 @@ func (j *Judgement) notesOnLadder() (notes []string) {
 	if j.Untested {
 		notes = append(notes, untestedNote)
 	}
-	if j.Holds(linearizable) && j.Status == check.Violated {
+	if j.holds(linearizable) && j.Status == check.Violated {
 		return append(notes, touchingNote)
 	}
 	for _, l := range j.Levels {
-		if l.Status == check.Violated && j.Holds(causalForms[l.Rule]) {
+		if l.Status == check.Violated && j.holds(causalForms[l.Rule]) {
 			notes = append(notes, realTimeNote(l.Rule))
 		}
 	}
