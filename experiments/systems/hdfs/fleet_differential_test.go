@@ -29,7 +29,7 @@ func countPlainly(t *testing.T, text string, runs uint64) plain {
 	var blocks, lost float64
 	s := scenariotest.Decode(t, systems.Builtin(), text, "measure.report=[transferred(cards), amount(replica-made)]").Variants[0]
 	f := fleetOf(t, text)
-	shape := protocol.NewPlanner(f.Options, f.Racks).BlockShape
+	planner := protocol.NewPlanner(f.Options, f.Racks)
 	hdfs.Watch(s, "fs", func(w *experiments.World, audit func() protocol.Audit) {
 		window := s.Window
 		for i := range looks {
@@ -50,7 +50,7 @@ func countPlainly(t *testing.T, text string, runs uint64) plain {
 		}
 		// What a repair reads crosses the network, and so does what it writes to another DataNode.
 		sent, made := number(s.Asked[0].Evaluate(o)), number(s.Asked[1].Evaluate(o))
-		traffic = append(traffic, (sent*1e6+made*float64(shape.ReplicaBytes))/float64(shape.Bytes)/(blocks-lost/2)/f.To.Seconds())
+		traffic = append(traffic, (sent*1e6+made*float64(planner.ReplicaBytes))/float64(planner.Bytes)/(blocks-lost/2)/f.To.Seconds())
 		// A lost block is not replaced, so the survivors give the rate.
 		rate := -math.Log1p(-min(lost, blocks-1)/blocks) / s.Window.To.Sub(sim.Start).Seconds()
 		unreadable, degraded, losses = append(unreadable, missing), append(degraded, thin), append(losses, rate)

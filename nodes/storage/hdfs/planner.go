@@ -12,14 +12,7 @@ import (
 // its replicas go, how urgent its repair is, and which surplus is deleted. It calls the code that
 // the NameNode runs, so a model that follows one block need not repeat a rule.
 type Planner struct {
-	BlockShape
-	scheme *scheme
-	placer placer
-	held   []holding // is reused by each call
-}
-
-// BlockShape describes the block of a Planner, which is the first of the first file.
-type BlockShape struct {
+	// These describe the block, which is the first of the first file.
 	Coded        bool
 	Width, Data  int64 // its replicas or fragments, and how many hold all its bytes
 	Needed       int64 // DataNodes, for a write; a block shorter than a stripe needs those of a full one
@@ -29,6 +22,10 @@ type BlockShape struct {
 
 	// A DataNode is declared dead by the first search after it has been silent for DeadAfter.
 	DeadAfter, SearchEvery time.Duration
+
+	scheme *scheme
+	placer placer
+	held   []holding // is reused by each call
 }
 
 // Replica is a copy or a fragment of a block. DataNodes are counted from 0, rack by rack.
@@ -47,18 +44,19 @@ func NewPlanner(o Options, racks []int) *Planner {
 		spans[rack] = span{end, end + size}
 		end += size
 	}
-	p := &Planner{scheme: g.schemeOfBlock(block{}), placer: newPlacer(o.Placement, spans)}
+	s := g.schemeOfBlock(block{})
+	blocks, _, _, _ := o.Size()
+	p := &Planner{
+		Coded: s.pieces > 1, Width: int64(s.width()), Data: int64(s.data), Needed: int64(max(s.needed, s.writers)),
+		Bytes: g.length(block{}), ReplicaBytes: g.replicaSize(block{}), Blocks: blocks,
+		DeadAfter: o.deadAfter(), SearchEvery: o.scanEvery(),
+		scheme: s, placer: newPlacer(o.Placement, spans),
+	}
 	p.placer.tries += end / dataNodesPerTry
 	for node := range p.placer.nodes {
 		p.placer.nodes[node].open = true
 	}
 	p.placer.count()
-	blocks, _, _, _ := o.Size()
-	p.BlockShape = BlockShape{
-		Coded: p.scheme.pieces > 1, Width: int64(p.scheme.width()), Data: int64(p.scheme.data), Needed: int64(max(p.scheme.needed, p.scheme.writers)),
-		Bytes: g.length(block{}), ReplicaBytes: g.replicaSize(block{}), Blocks: blocks,
-		DeadAfter: o.deadAfter(), SearchEvery: o.scanEvery(),
-	}
 	return p
 }
 

@@ -71,7 +71,7 @@ type model struct {
 	*Fleet
 	planner     *hdfs.Planner
 	machines    int
-	width, data int // see hdfs.BlockShape
+	width, data int // see hdfs.Planner
 	hazards     []hazard
 	queue       queue
 	from, to    float64
