@@ -9,7 +9,7 @@ import "slices"
 func (w *World) CrashBy(f *Fault, m *Machine) (end func()) {
 	m.Crash()
 	s := m.supervision
-	reschedules := s != nil && s.Reschedule > 0 && !w.neverReschedules
+	reschedules := s != nil && s.Reschedule > 0
 	isAlone := m.host == m && len(m.Node.Tenants()) <= 1
 	if !reschedules || !isAlone || w.hitsWholeSites(f.Target) {
 		return m.Restart
@@ -36,9 +36,6 @@ func (w *World) CrashBy(f *Fault, m *Machine) (end func()) {
 		}
 	}
 }
-
-// NeverReschedule makes each process wait for its crashed machine, whatever its supervisor says.
-func (w *World) NeverReschedule() { w.neverReschedules = true }
 
 // hitsWholeSites tells whether a target leaves no spare machine beside those that it hits. A volume cannot
 // leave its zone.

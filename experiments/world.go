@@ -49,8 +49,7 @@ type World struct {
 	unrolled unrolled
 	settling *sim.Time // what Settled answers while it goes round a circle
 
-	tolerationMax    time.Duration // that outlooks await; 0: any
-	neverReschedules bool          // see NeverReschedule
+	tolerationMax time.Duration // that outlooks await; 0: any
 
 	outlooks map[outlookKey]Outlook // nil except during a call of Outlooks or Settled
 

@@ -1,6 +1,7 @@
 package spof
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -53,15 +54,29 @@ func (s *Study) newWorld(stage experiments.Scenario, replication int) *trackedWo
 // it is nil. The caller must close it.
 func (s *Study) newWorldFrom(layout modes.Layout, stage experiments.Scenario, replication int) *trackedWorld {
 	w := &trackedWorld{began: sim.Time(s.autoscalingTime), reached: sim.Time(s.autoscalingTime), hasAsyncWork: s.hasAsyncWork, results: make([][]fates.Result, len(stage.Loads))}
+	stage.Systems = withoutRescheduling(stage.Systems)
 	w.world = stage.Build(sim.Options{
 		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.limitUnlessWatching(2 * eventsMax)},
 		Interrupted: func() bool { return w.overEventLimit() || s.Interrupted != nil && s.Interrupted() },
 	})
 	w.world.AwaitEvictionsUpTo(tolerationMax)
-	w.world.NeverReschedule() // the only copy of a store is a single point of failure, even if its volume can move
 	placement.Arrange(w.world, layout)
 	w.driver, w.err = s.bench.Drive(w.world, s.autoscalingTime) // the driver can reduce the load, as it does while autoscalers converge
 	return w
+}
+
+// withoutRescheduling returns systems whose processes wait for their crashed machines. The only copy of a store is a
+// single point of failure, even if its volume can move.
+func withoutRescheduling(systems []experiments.Placed) []experiments.Placed {
+	waiting := slices.Clone(systems)
+	for i, p := range waiting {
+		if p.Supervisor != nil {
+			supervisor := *p.Supervisor
+			supervisor.Reschedule = 0
+			waiting[i].Supervisor = &supervisor
+		}
+	}
+	return waiting
 }
 
 func (w *trackedWorld) overEventLimit() bool {
