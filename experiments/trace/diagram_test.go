@@ -31,9 +31,8 @@ func TestTheTheoremAsAPicture(t *testing.T) {
 func theorem(t *testing.T, abd, one *experiments.Scenario) plots.SpaceTime {
 	figure := trace.SpaceTime(probe(t, abd), probe(t, one))
 	figure.Title = "B writes a new value, and is told that it is done. Then A reads. What can A be told?"
-	figure.Caption = "What the two requests of the theorem probe set off, in one run of each store under the same weather; " +
-		"the sites A and B have been cut off from each other for a second. Dashed arrows are messages that fell to the cut. " +
-		"With abd a majority must answer, and A is refused after half a second; with one any machine may."
+	figure.Caption = "The sites A and B have been partitioned for a second. Dashed arrows are messages that the partition drops. " +
+		"With abd a majority must respond, so the read at A fails after half a second. With one, any machine may respond."
 	figure.Provenance = plots.Provenance{Seed: 1, Scenario: "cap"}
 	figure.Zero, figure.Axis = 11*time.Second, "time since B began to write"
 	for i := range figure.Lanes {
