@@ -137,7 +137,9 @@ func TestManualCommands(t *testing.T) {
 		if page == "README.md" || !strings.Contains(testedElsewhere.ReplaceAllString(text, ""), "```sh\n") {
 			continue
 		}
-		t.Run(strings.TrimSuffix(path.Base(page), ".md"), func(t *testing.T) {
+		// Pages in different folders may have the same name.
+		name := path.Base(path.Dir(page)) + "-" + strings.TrimSuffix(path.Base(page), ".md")
+		t.Run(name, func(t *testing.T) {
 			if strings.Contains(text, slowPage) && !scenariotest.Long() {
 				t.Skip("takes minutes: NINES_LONG=1")
 			}
