@@ -13,7 +13,7 @@ import (
 type Years struct {
 	Meeting float64 `json:"meetingGoal"` // share of the years within the budget
 	Median  float64 `json:"medianBadMinutes"`
-	Bad     float64 `json:"p95BadMinutes"` // one year in twenty has more
+	Bad     float64 `json:"p95BadMinutes"` // one year in twenty has at least as many
 }
 
 // Years draws up to 100,000 years from the trials, and at least 2,500. Modes are taken to be independent.

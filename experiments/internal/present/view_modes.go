@@ -240,7 +240,7 @@ func (v yearView) singleYears() string {
 	if !y.IsComplete() || y.Years.Bad <= 0 {
 		return ""
 	}
-	text := v.say("These are averages. A typical year has {1} minutes of downtime, and one year in 20 has more than {2}.",
+	text := v.say("These are averages. A typical year has {1} minutes of downtime, and one year in 20 has {2} or more.",
 		digits.Rough(y.Years.Median, limits...), digits.Rough(y.Years.Bad, limits...))
 	if y.Goal == 0 || y.NoAllClear != "" {
 		return text
