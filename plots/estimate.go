@@ -119,7 +119,7 @@ type Provenance struct {
 	Seed   uint64
 	// Scenario and Hash name what was run, and its bytes.
 	Scenario, Hash string
-	// Subset says which part of a study the figure shows, if not all: "MTTF 30 days". It stands below the
+	// Subset says which part of the results the figure shows, if not all: "MTTF 30 days". It stands below the
 	// title, and stays if that is left out.
 	Subset string
 	// Caveat is what could overturn the title. It begins the caption, and is never left out where

@@ -174,10 +174,11 @@ func (p *picture) undrawable() string {
 
 // sheet is a figure before it has a name.
 type sheet struct {
-	facet facet
-	what  []string // measures in short, for the file's name
-	title string   // where the scenario gives none
-	lines []string // names of what is compared
+	facet    facet
+	what     []string                 // measures in short, for the file's name
+	measures []experiments.Expression // that it draws, if a latency can be among them
+	title    string                   // where the scenario gives none
+	lines    []string                 // names of what is compared
 	// sentence is the title in English, where the lines are sentences. The description is translated whole.
 	sentence string
 
@@ -202,14 +203,14 @@ func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenan
 		doubts = append(doubts, p.style.Language.Text("The results differ from the original lesson's, so the title may not hold."))
 	}
 	origin.Caveat, title = caveat.Paragraph(report.English{}.Text, doubts...), cmp.Or(p.style.Language.Text(p.Title), s.title)
-	origin.Subset = chart.Capital(s.facet.words)
+	origin.Subset = joined([]string{chart.Capital(s.facet.words), p.survivorsNote(s)}, ". ")
 	return title, joined(s.caption, " "), origin
 }
 
 // add names a sheet and keeps its figure.
 func (p *picture) add(s sheet, figure plots.Figure) {
 	title, caption, origin := p.heading(s)
-	if origin.Subset != "" {
+	if s.facet.words != "" {
 		title = p.say("{1}: {2}", title, s.facet.words)
 	}
 	alt := p.say("{1}.", s.title)
@@ -218,6 +219,9 @@ func (p *picture) add(s sheet, figure plots.Figure) {
 	}
 	if s.sentence != "" {
 		alt = p.style.Language.Text(s.sentence + "; series: " + joined(s.lines, ", ") + ".")
+	}
+	if note := p.survivorsNote(s); note != "" {
+		alt = caveat.Paragraph(report.English{}.Text, alt, p.say("{1}.", note))
 	}
 	alt = caveat.Paragraph(report.English{}.Text, alt, origin.Caveat, p.style.Language.Text(caption))
 	p.drawn, p.isDrawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: alt, Figure: p.style.Apply(figure)}), true
