@@ -24,7 +24,7 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 	f := plots.Frontier{
 		Title: title, Along: strings.Join(c.Labels(), ", "), Y: g.axis(),
 		X:          plots.Axis{Label: "Cost", TableLabel: "cost: " + cmp.Or(o.Cost, "machines"), Names: make(map[float64]string)},
-		Provenance: plots.Provenance{Method: "95% confidence intervals", Seed: o.Seed, Scenario: c.File.BaseName()},
+		Provenance: plots.Provenance{Method: "95% confidence intervals", Seed: o.Seed, Scenario: c.File.BaseName(), Subset: g.subset()},
 	}
 	f.Caption = "Each point is a design that was simulated: " + f.Along + ". A design is on the frontier if no design of equal or lower cost did better."
 	if o.Cost == "" {
@@ -97,6 +97,15 @@ func (g Goal) axis() plots.Axis {
 	return a
 }
 
+// subset warns that a latency leaves out the requests that fail, as they do near a limit. It goes by
+// the text, because the goal of a stored answer has no measure's name.
+func (g Goal) subset() string {
+	if strings.HasPrefix(g.Expression.Text, "latency(") {
+		return "Successful requests only"
+	}
+	return ""
+}
+
 // drawn returns an estimate as the axis wants it. An axis of nines takes the share that fails.
 func (g Goal) drawn(e Estimate) plots.Estimate {
 	if g.axis().Scale == plots.Nines {
@@ -116,6 +125,7 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	}
 	shown := deciding(l.Goals, tried)
 	g := l.Goals[shown]
+	from.Subset = cmp.Or(from.Subset, g.subset())
 	f := plots.Curve{
 		Title: title, X: plots.Axis{Label: l.Path}, Y: g.axis(), Provenance: from, Lines: []plots.Line{{Name: cmp.Or(l.Variant, g.Expression.Text)}},
 		Caption: "Each point is a value that was simulated. Above the system's capacity, the results depend on the length of the runs.",

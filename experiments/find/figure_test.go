@@ -65,6 +65,21 @@ func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
 	}
 }
 
+func TestFiguresOfLatencySayThatFailuresAreLeftOut(t *testing.T) {
+	for text, want := range map[string]string{"latency(users, p99)": "Successful requests only", "wait(web)": ""} {
+		goals := []find.Goal{{Expectation: experiments.Expectation{
+			Expression: experiments.Expression{Text: text, Measure: &experiments.Measure{Unit: experiments.Span}},
+			Relation:   "<", Value: 10,
+		}}}
+		limit := find.Limit{Goals: goals}
+		search := find.Result{Goals: goals, Candidates: []*find.Candidate{{File: &experiments.File{}}}}
+		capacity, frontier := limit.Figure("", plots.Provenance{}), search.Figure("", find.Options{})
+		if capacity.Provenance.Subset != want || frontier.Provenance.Subset != want {
+			t.Errorf("the figures of %s say %q and %q, want %q", text, capacity.Provenance.Subset, frontier.Provenance.Subset, want)
+		}
+	}
+}
+
 // As in every figure, values that span a factor of twenty get a logarithmic axis. The goal is one of them.
 func TestCapacityFigureHasTheUsualScales(t *testing.T) {
 	for _, c := range []struct {
