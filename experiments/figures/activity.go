@@ -38,7 +38,7 @@ func (p *picture) firstRuns(things string, draw func(sheet, experiments.Expressi
 			}
 			if len(runs) > 0 {
 				caption := words.Agree(len(runs), "The first run.", "The first run of each variant.")
-				draw(sheet{facet: f, what: []string{series.Expression.Measure.Name}, caption: []string{caption}, runs: 1}, series.Expression, runs)
+				draw(sheet{facet: f, subject: series.Expression.Measure.Name, caption: []string{caption}, runs: 1}, series.Expression, runs)
 			}
 		}
 	}

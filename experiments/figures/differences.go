@@ -93,7 +93,7 @@ func (p *picture) compared(f facet, measures []experiments.Expression) differing
 // difference draws one sheet of a family of so many comparisons.
 func (p *picture) difference(d differing, of int) {
 	s := sheet{
-		facet: d.facet, what: short(d.measures), measures: d.measures, lines: d.names, runs: p.Replications,
+		facet: d.facet, measures: d.measures, lines: d.names, runs: p.Replications,
 		title: p.say("{1} compared with {2}", p.headline(d.measures), p.style.Name(p.Baseline)),
 	}
 	largest := 0.0

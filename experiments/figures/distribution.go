@@ -33,7 +33,7 @@ func (p *picture) distribution(f facet) {
 			rests = append(rests, rest)
 		}
 	}
-	s := sheet{facet: f, what: short(measures), measures: measures}
+	s := sheet{facet: f, measures: measures}
 	var tallies []plots.Tally
 	values := int64(0)
 	for _, point := range f.points {

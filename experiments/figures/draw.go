@@ -175,8 +175,8 @@ func (p *picture) undrawable() string {
 // sheet is a figure before it has a name.
 type sheet struct {
 	facet    facet
-	what     []string                 // measures in short, for the file's name
-	measures []experiments.Expression // that it draws, if a latency can be among them
+	measures []experiments.Expression // that it draws; they name its files
+	subject  string                   // names the files of a sheet without measures
 	title    string                   // where the scenario gives none
 	lines    []string                 // names of what is compared
 	// sentence is the title in English, where the lines are sentences. The description is translated whole.
@@ -220,7 +220,8 @@ func (p *picture) add(s sheet, figure plots.Figure) {
 	if s.sentence != "" {
 		alt = p.style.Language.Text(s.sentence + "; series: " + joined(s.lines, ", ") + ".")
 	}
-	if note := p.survivorsNote(s); note != "" {
+	note := p.survivorsNote(s)
+	if note != "" {
 		alt = caveat.Paragraph(report.English{}.Text, alt, p.say("{1}.", note))
 	}
 	alt = caveat.Paragraph(report.English{}.Text, alt, origin.Caveat, p.style.Language.Text(caption))
@@ -239,7 +240,7 @@ const nameLength = 60
 // fileName returns a name that no other figure has.
 func (p *picture) fileName(s sheet) string {
 	var words []string
-	for _, word := range append(slices.Clone(s.what), s.facet.label) {
+	for _, word := range append(short(s.measures), s.subject, s.facet.label) {
 		if word = slug(word); word != "" && !slices.Contains(words, word) {
 			words = append(words, word)
 		}

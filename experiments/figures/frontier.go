@@ -40,8 +40,7 @@ func (p *picture) along(point int) string {
 // frontier draws one sheet.
 func (p *picture) frontier(f facet, x, y experiments.Expression) {
 	xOnly, yOnly := []experiments.Expression{x}, []experiments.Expression{y}
-	both := []experiments.Expression{y, x}
-	s := sheet{facet: f, what: short(both), measures: both, runs: p.Replications}
+	s := sheet{facet: f, measures: []experiments.Expression{y, x}, runs: p.Replications}
 	s.title = p.against(p.headline(yOnly), p.headline(xOnly))
 	across, upward := p.quantity(xOnly, false), p.quantity(yOnly, false)
 	across.Goal, upward.Goal = 0, 0

@@ -28,7 +28,7 @@ func (p *picture) histories() {
 // history draws one sheet, with a panel for each variant whose first run has a small history.
 func (p *picture) history(f facet, checks []experiments.Series) {
 	subject := activity.Subject(checks[0])
-	s := sheet{facet: f, what: []string{subject}, title: p.say("The history of {1}", p.style.Name(subject)), runs: 1}
+	s := sheet{facet: f, subject: subject, title: p.say("The history of {1}", p.style.Name(subject)), runs: 1}
 	figure := plots.Histories{
 		Axis: p.style.XLabel(chart.Capital(p.style.Language.Text("simulated time"))), Mark: p.historyWords(p.style.Language).Mark(),
 		Names: make(map[string]string),

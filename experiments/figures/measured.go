@@ -107,7 +107,7 @@ func (p *picture) columns(f facet, measures []experiments.Expression) {
 
 // lines adds a sheet of lines. A point without a value leaves a gap.
 func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis, traces []trace) {
-	s.what, s.measures, s.runs = short(measures), measures, p.Replications
+	s.measures, s.runs = measures, p.Replications
 	q := p.quantity(measures, true)
 	figure := plots.Curve{X: x}
 	var all []plots.Estimate
@@ -244,7 +244,7 @@ func (a *artist) quantities(point int, text string) (all []experiments.Quantity)
 // bars sets measures side by side. What is only known to be longer than something is no bar, and is
 // told below.
 func (p *picture) bars(f facet, measures []experiments.Expression) {
-	s := sheet{facet: f, what: short(measures), measures: measures, runs: p.Replications, title: p.titleBy(p.headline(measures))}
+	s := sheet{facet: f, measures: measures, runs: p.Replications, title: p.titleBy(p.headline(measures))}
 	q := p.quantity(measures, false)
 	q.AreBars, q.Goal = true, 0
 	var figure plots.Bars

@@ -54,8 +54,7 @@ func (p *picture) within(m experiments.Expression, when phase) string {
 
 // plane draws one sheet.
 func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
-	what := short([]experiments.Expression{yield, wrong})
-	s := sheet{facet: f, what: what, runs: p.Replications}
+	s := sheet{facet: f, measures: []experiments.Expression{yield, wrong}, runs: p.Replications}
 	served, untrue := p.headline([]experiments.Expression{yield}), p.headline([]experiments.Expression{wrong})
 	s.title = p.say("Effect of {1} on {2} and {3}", p.style.Fault(p.Fault), chart.MidSentence(served), chart.MidSentence(untrue))
 	var arrows []plots.Arrow

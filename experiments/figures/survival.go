@@ -22,7 +22,7 @@ func (p *picture) survival(f facet) {
 		return
 	}
 	subject := p.headline(withoutPercentile(measures))
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: p.say("{1}: share that lasts longer than a given time", subject)}
+	s := sheet{facet: f, measures: measures, runs: p.Replications, title: p.say("{1}: share that lasts longer than a given time", subject)}
 	panel := plots.Panel{Label: "still ongoing after this time, %", High: 100}
 	isLife := measures[0].Measure.Lifetime
 	if isLife {

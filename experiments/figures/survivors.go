@@ -7,21 +7,21 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/digits"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
-// A request that fails has no latency. So a design that rejects half of its requests looks fast, and
-// one whose requests time out seems to level off at the deadline. Papers drop captions, so the figure
-// itself must warn of this survivorship bias.
-
-// survivorsNote returns that warning for a sheet, or "" if the runs show that it needs none.
+// survivorsNote warns that the latencies of a sheet leave out failed requests. It returns "" if the
+// runs show that few failed, or if the sheet draws how many did.
 func (p *picture) survivorsNote(s sheet) string {
 	worst := 0.0
 	for _, m := range s.measures {
-		if m.Measure.Name != "latency" || slices.ContainsFunc(s.measures, isYieldOf(m)) {
+		drawsFailures := slices.ContainsFunc(s.measures, func(e experiments.Expression) bool { return isYieldOf(e, m.Args) })
+		if !caveat.LeavesOutFailures(m.Text) || drawsFailures {
 			continue
 		}
 		for _, point := range s.facet.points {
-			if failed := p.failedShare(point, m); math.IsNaN(failed) || failed > negligibleFailures(m) {
+			failed := p.failedShare(point, m)
+			if math.IsNaN(failed) || failed > negligibleFailures(m) {
 				worst = max(worst, failed) // NaN stays
 			}
 		}
@@ -30,47 +30,43 @@ func (p *picture) survivorsNote(s sheet) string {
 		return ""
 	}
 	// An author replaces the whole note by its first words, because the share varies with the seed.
-	usual := p.say("Successful requests only")
-	if own := p.style.Rename(usual); own != usual || math.IsNaN(worst) {
+	usual := p.say(caveat.SuccessfulOnly)
+	own := p.style.Rename(usual)
+	if own != usual || math.IsNaN(worst) {
 		return own
 	}
 	return p.say("Successful requests only (up to {1} failed)", digits.Rough(100*worst, 100)+"%")
 }
 
-// isYieldOf returns a test for the yield of the workloads that a latency is about.
-func isYieldOf(latency experiments.Expression) func(experiments.Expression) bool {
-	return func(e experiments.Expression) bool {
-		return e.Measure.Name == "yield" && e.Args["load"] == latency.Args["load"]
-	}
+// isYieldOf tells whether a measure is the yield of just the requests that some arguments select.
+func isYieldOf(e experiments.Expression, requests experiments.Arguments) bool {
+	differs := func(arg string) bool { return e.Args[arg] != requests[arg] }
+	return e.Measure.Name == "yield" && !slices.ContainsFunc([]string{"load", "kind", "when"}, differs)
 }
 
 // failedShare returns the share of the requests that a latency leaves out at a point. It is NaN if the
 // scenario does not measure that.
 func (a *artist) failedShare(point int, latency experiments.Expression) float64 {
+	wholeLoad := experiments.Arguments{"load": latency.Args["load"]}
 	for _, m := range a.Variants[point].Metrics {
-		if !isYieldOf(latency)(m.Expression) || m.Runs == 0 {
-			continue
-		}
-		kind, when := m.Expression.Args["kind"], m.Expression.Args["when"]
-		isOfSameRequests := kind == latency.Args["kind"] && when == latency.Args["when"]
-		noneFailedAtAll := kind == "" && when == "" && m.Interval.Value == 1
-		if isOfSameRequests || noneFailedAtAll {
+		noneFailed := isYieldOf(m.Expression, wholeLoad) && m.Interval.Value == 1
+		if m.Runs > 0 && (isYieldOf(m.Expression, latency.Args) || noneFailed) {
 			return 1 - m.Interval.Value
 		}
 	}
 	return math.NaN()
 }
 
-// negligibleFailures returns the share of failed requests that hardly moves a latency: a tenth of the
-// tail beyond its percentile. A mean, a distribution and a lower percentile count as p99.
+// negligibleFailures returns the share of failed requests that hardly moves a latency.
 func negligibleFailures(latency experiments.Expression) float64 {
 	const (
-		whole     = 100_000 // p100, as Arguments.Percentile counts
-		usualTail = 0.01
+		p100       = 100_000 // as Arguments.Percentile counts
+		usualTail  = 0.01    // a mean, a distribution and a lower percentile count as p99
+		partOfTail = 0.1     // so many failures turn the p99 of all requests into the p99.1 of the successes
 	)
 	tail := usualTail
 	if strings.TrimSpace(latency.Args["percentile"]) != "" {
-		tail = min(tail, float64(whole-latency.Args.Percentile("percentile"))/whole)
+		tail = min(tail, float64(p100-latency.Args.Percentile("percentile"))/p100)
 	}
-	return tail / 10
+	return partOfTail * tail
 }

@@ -45,6 +45,9 @@ func TestLatenciesSayHowManyRequestsTheyLeaveOut(t *testing.T) {
 		{yield, "10s", `{kind: frontier, x: "latency(users, p99)", y: yield(users)}`, ""},
 		{yield, "10s", `{kind: timeline, y: [yield, latency], by: variant}`, ""},
 
+		// The yield of other requests does not.
+		{yield, "10s", `{kind: frontier, x: "latency(users, p99)", y: "yield(users, before down)"}`, half},
+
 		// One failure in 2,000 hardly moves the p99, but it is half of the tail beyond the p99.9.
 		{yield, "10ms", `{kind: bars, y: "latency(users, p99)"}`, ""},
 		{yield, "10ms", `{kind: bars, y: "latency(users, p99.9)"}`, "Successful requests only (up to 0.050% failed)"},

@@ -158,7 +158,7 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 	for _, alike := range grouping.By(measures, func(m experiments.Expression) string { return m.Measure.Name }) {
 		titles = append(titles, chart.MidSentence(p.style.Subject(common(alike))))
 	}
-	s := sheet{facet: f, what: short(measures), measures: measures, title: chart.Capital(p.say("{1} over time", p.style.List(titles...)))}
+	s := sheet{facet: f, measures: measures, title: chart.Capital(p.say("{1} over time", p.style.List(titles...)))}
 	window := p.scenario(f.points[0]).Window
 	from, to := p.style.Period(window.From.Sub(sim.Start), window.To.Sub(sim.Start))
 	isPart := to-from < window.To.Sub(window.From)

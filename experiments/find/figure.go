@@ -9,6 +9,7 @@ import (
 	"nines/experiments/internal/judge"
 	"nines/experiments/internal/platform/spread"
 	"nines/experiments/internal/scenarios/axes"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 	"nines/plots"
 )
@@ -97,11 +98,11 @@ func (g Goal) axis() plots.Axis {
 	return a
 }
 
-// subset warns that a latency leaves out the requests that fail, as they do near a limit. It goes by
-// the text, because the goal of a stored answer has no measure's name.
+// subset warns that a latency leaves out the requests that fail, as they do near a limit. It gives no
+// share, because a search knows only that of all workloads together.
 func (g Goal) subset() string {
-	if strings.HasPrefix(g.Expression.Text, "latency(") {
-		return "Successful requests only"
+	if caveat.LeavesOutFailures(g.Expression.Text) {
+		return caveat.SuccessfulOnly
 	}
 	return ""
 }
