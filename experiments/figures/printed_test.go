@@ -165,7 +165,7 @@ func TestLabels(t *testing.T) {
 	const words = ", title: 标题, caption: none, names: {abd: 强一致, one: 最终一致, cut: 断网, percentage points: 百分点, typo: 错, " +
 		"map: 映射, shuffle: 混洗, reduce: 归约, backup: 备份, wasted: 浪费, from: 从, to: 到, same machine: 本机, same site: 本站, other site: 外站, " +
 		"user 1: 甲, key 9: 键, write: 写, linearizable: 线性一致, yes: 是, " +
-		"Successful requests only: 仅成功的请求, no failure observed: 无失败, Points are labelled by partition length: 时长, before 断网: 之前, during 断网: 期间}"
+		"Latency of successful requests only: 仅成功的请求, no failure observed: 无失败, Points are labelled by partition length: 时长, before 断网: 之前, during 断网: 期间}"
 	r := execute(t, fmt.Sprintf(kinds, words+", x-label: 横, y-label: [上, 下]", words+", x-label: 横, y-label: 纵", words+", y-label: [纵, 多余]",
 		words+", x-label: 横", words), run.Options{Study: true})
 	drawn, missing := figures.Draw(r)

@@ -35,7 +35,7 @@ func (p *picture) survivorsNote(s sheet) string {
 	if own != usual || math.IsNaN(worst) {
 		return own
 	}
-	return p.say("Successful requests only (up to {1} failed)", digits.Rough(100*worst, 100)+"%")
+	return p.say("Latency of successful requests only (up to {1} failed)", digits.Rough(100*worst, 100)+"%")
 }
 
 // isYieldOf tells whether a measure is the yield of just the requests that some arguments select.

@@ -25,13 +25,13 @@ study:
 figures: [%s]
 `
 
-var survivorsNote = regexp.MustCompile(`>(Successful requests only[^<]*)<`)
+var survivorsNote = regexp.MustCompile(`>(Latency of successful requests only[^<]*)<`)
 
 func TestLatenciesSayHowManyRequestsTheyLeaveOut(t *testing.T) {
 	const (
 		yield   = "yield(users)"
-		half    = "Successful requests only (up to 50% failed)"
-		unknown = "Successful requests only"
+		half    = "Latency of successful requests only (up to 50% failed)"
+		unknown = "Latency of successful requests only"
 	)
 	for _, c := range []struct{ report, outage, figure, want string }{
 		{yield, "10s", `{kind: bars, y: "latency(users, p99)"}`, half},
@@ -50,7 +50,7 @@ func TestLatenciesSayHowManyRequestsTheyLeaveOut(t *testing.T) {
 
 		// One failure in 2,000 hardly moves the p99, but it is half of the tail beyond the p99.9.
 		{yield, "10ms", `{kind: bars, y: "latency(users, p99)"}`, ""},
-		{yield, "10ms", `{kind: bars, y: "latency(users, p99.9)"}`, "Successful requests only (up to 0.050% failed)"},
+		{yield, "10ms", `{kind: bars, y: "latency(users, p99.9)"}`, "Latency of successful requests only (up to 0.050% failed)"},
 
 		// Only the yield of the same requests tells the share.
 		{yield, "10s", `{kind: bars, y: "latency(users, before down)"}`, unknown},
@@ -62,7 +62,7 @@ func TestLatenciesSayHowManyRequestsTheyLeaveOut(t *testing.T) {
 			t.Fatalf("%s gives %d figures: %v", c.figure, len(drawn), missing)
 		}
 		var svg strings.Builder
-		if err := drawn[0].Write(&svg, figures.SVG, plots.Style{Width: plots.SingleColumn, NoTitle: true, NoCaption: true}); err != nil {
+		if err := drawn[0].Write(&svg, figures.SVG, plots.Style{Width: plots.DoubleColumn, NoTitle: true, NoCaption: true}); err != nil {
 			t.Fatal(err)
 		}
 		got := ""

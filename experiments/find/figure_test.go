@@ -66,7 +66,7 @@ func TestCapacityFigureClaimsNoMoreThanTheSearch(t *testing.T) {
 }
 
 func TestFiguresOfLatencySayThatFailuresAreLeftOut(t *testing.T) {
-	for text, want := range map[string]string{"latency(users, p99)": "Successful requests only", "wait(web)": ""} {
+	for text, want := range map[string]string{"latency(users, p99)": "Latency of successful requests only", "wait(web)": ""} {
 		goals := []find.Goal{{Expectation: experiments.Expectation{
 			Expression: experiments.Expression{Text: text, Measure: &experiments.Measure{Unit: experiments.Span}},
 			Relation:   "<", Value: 10,

@@ -7,7 +7,7 @@ import "strings"
 // itself must warn of this survivorship bias.
 
 // SuccessfulOnly is that warning.
-const SuccessfulOnly = "Successful requests only"
+const SuccessfulOnly = "Latency of successful requests only"
 
 // LeavesOutFailures tells whether a measure has that bias. It takes the measure as a scenario writes it,
 // which is all that a stored answer keeps.
