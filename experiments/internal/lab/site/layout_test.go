@@ -130,9 +130,9 @@ const english = `(() => {
 	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
 	const keys = $("#text").value.match(/(?<=[{,]\s*)[a-z-]+(?=:)/g) ?? []; // a task may quote them
 	const acronym = $("#lessons").value === "base" ? "BASE Basically Available Soft state Eventually consistent" : ""; // its letters are English
-	const unwritten = $("#lessons").value === "sessions" ? "abd" : ""; // its task names the default protocol, which the scenario leaves out
+	const settings = [...document.querySelectorAll("#may input")].map((e) => e.value); // a task may quote a default, which the scenario leaves out
 	const typed = /--soak|hits 或 records|nines explain risks/g;
-	const known = new Set([data, ...keys, ...names, acronym, unwritten, "nines English YAML RAID DNS Web NameNode DataNode Raft CAP Map sweep review disk min fencing PgUp PgDn"].join(" ").match(/[A-Za-z]{3,}/g));
+	const known = new Set([data, ...keys, ...names, ...settings, acronym, "nines English YAML RAID DNS Web NameNode DataNode Raft CAP Map sweep review disk min fencing PgUp PgDn"].join(" ").match(/[A-Za-z]{3,}/g));
 	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").replace(typed, "").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
 })()`
 
